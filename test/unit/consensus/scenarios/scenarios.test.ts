@@ -26,6 +26,7 @@ it.each([
   'old-round',
   'old-rejection',
   'late-vote-request',
+  'late-vote-after-pre-vote',
   'two-snapshot-senders',
   'older-snapshot',
 ])('passes %s', async (name) => {
