@@ -1,10 +1,17 @@
 /** Simulates one schedule (a plan of client calls and faults) to completion and returns the result. */
 import { createInvariantChecker } from '../checks/model/checks.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import type { EventHeader, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
+import {
+  formatEventId,
+  type EventHeader,
+  type EventPayload,
+  type Nanoseconds,
+  type TraceEvent,
+} from '../trace/model/events.ts';
 import type { SimulationViolation } from './engine/finding.ts';
 import { FloodLimit } from './engine/flood-limit.ts';
 import { LivenessCheck } from './engine/liveness-check.ts';
+import { RestartCheck } from './engine/restart-check.ts';
 import { Simulation } from './engine/simulation.ts';
 import { SnapshotCheck } from './engine/snapshot-check.ts';
 import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
@@ -35,6 +42,7 @@ class Run {
   readonly #checks: ReturnType<typeof createInvariantChecker>;
   readonly #simulation: Simulation;
   readonly #snapshots: SnapshotCheck;
+  readonly #restarts: RestartCheck | undefined;
   #liveness: LivenessCheck | undefined;
   #finding: SimulationViolation | undefined;
   #endsNs: Nanoseconds;
@@ -51,6 +59,8 @@ class Run {
       this.#finding ??= { rule: 'replica-failed', atNs: this.#simulation.timeline.nowNs, text, events: [at] };
     });
     this.#snapshots = new SnapshotCheck(this.#simulation.nodes);
+    // A planted bug must run on to the violation that it teaches, even if it damages the disk first.
+    if (schedule.bug === null) this.#restarts = new RestartCheck(this.#simulation.nodes);
   }
 
   run(): ScheduleRunResult {
@@ -63,10 +73,8 @@ class Run {
         simulation.timeline.at(action.atNs, () => (this.#liveness = undefined));
     const { timeline } = simulation;
     const flood = new FloodLimit(simulation, environment.links.delayNs.max);
-    while (this.#finding === undefined && timeline.next(this.#endsNs)) {
-      const problem = flood.check();
-      if (problem !== undefined) this.#report('liveness', problem);
-    }
+    while (this.#finding === undefined && timeline.next(this.#endsNs))
+      this.#report('liveness', flood.check());
     const finding = this.#finish(timeline.nowNs);
     simulation.record({ kind: 'run-stopped', reason: finding?.rule ?? 'the schedule has ended' });
     const { hash, delivered, events } = simulation.journal;
@@ -76,8 +84,8 @@ class Run {
   #take(payload: EventPayload, head: EventHeader): void {
     this.#keep?.({ ...head, ...payload });
     this.#liveness?.feed(payload, head);
-    const problem = this.#snapshots.check(payload, head);
-    if (problem !== undefined) this.#report('state-machine-safety', problem);
+    this.#report('state-machine-safety', this.#snapshots.check(payload, head), head);
+    this.#report('replica-failed', this.#restarts?.check(payload, head), head);
     if (!this.#checks.wants(payload)) return;
     this.#checks.feedParts(payload, head);
     if (this.#checks.findings.length > 0) this.#finding ??= this.#checks.findings[0];
@@ -105,7 +113,10 @@ class Run {
     } else timeline.after(value, () => this.#continueLivenessCheck(steps));
   }
 
-  #report(rule: string, text: string): void {
-    this.#finding ??= { rule, atNs: this.#simulation.timeline.nowNs, text, events: [] };
+  /** Records the first problem that a check reports, and the event that shows it. */
+  #report(rule: string, problem: string | undefined, at?: EventHeader): void {
+    if (problem === undefined) return;
+    const events = at === undefined ? [] : [formatEventId(at)];
+    this.#finding ??= { rule, atNs: this.#simulation.timeline.nowNs, text: problem, events };
   }
 }

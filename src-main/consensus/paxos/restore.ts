@@ -42,17 +42,20 @@ export function restoreReplica(rows: readonly StorageRow[]): RestoredReplica {
 }
 
 /**
- * Checks that no slot was accepted in a ballot above the promise, which would mean that the stored promise is
- * out of date.
+ * Checks that no slot, in the log or in the snapshot, was accepted in a ballot above the promise, which would mean
+ * that the stored promise is out of date.
  *
  * @throws Error if there is such a slot.
  */
-export function assertNoSlotAbovePromise({ promise, log }: RestoredReplica): void {
-  for (const { first, ballot = 0 } of log.runs)
+export function assertNoSlotAbovePromise({ promise, log, snapshot }: RestoredReplica): void {
+  const check = (row: string, ballot: Term = 0): void => {
     if (ballot > promise)
       throw new Error(
-        `Row meta/0 holds the promise ${formatBallot(promise)}, but row log/${first} was accepted in the higher ballot ${formatBallot(ballot)}`,
+        `Row meta/0 holds the promise ${formatBallot(promise)}, but row ${row} was accepted in the higher ballot ${formatBallot(ballot)}`,
       );
+  };
+  check('snapshot/0', snapshot?.ballot);
+  for (const { first, ballot } of log.runs) check(`log/${first}`, ballot);
 }
 
 function readPromise(value: unknown): Term {

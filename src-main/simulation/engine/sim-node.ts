@@ -1,5 +1,12 @@
 import type { KeyValueStore } from '../../consensus/kv/store.ts';
-import type { Configuration, NodeId, OperatorInput, StorageRow, StorageId } from '../../consensus/replica.ts';
+import type {
+  Configuration,
+  LogIndex,
+  NodeId,
+  OperatorInput,
+  StorageRow,
+  StorageId,
+} from '../../consensus/replica.ts';
 import {
   getProtocol,
   type AnyPlantedBugName,
@@ -192,8 +199,7 @@ export class SimNode implements ConnectionTarget {
 
   /** Creates the components of a newly started process. Throws if the replica cannot start from the disk. */
   #begin(of: number): Incarnation {
-    const { timeline, journal, streams, links, environment, protocol, options, bug, isNode, receive } =
-      this.#world;
+    const { timeline, journal, streams, links, environment, isNode, receive } = this.#world;
     const recorder = journal.source(this.id, of);
     const lifetime = new SimulatedProcessLifecycle((error) => this.#fail(error));
     const turn = (): void => lifetime.run(() => host.turn());
@@ -232,17 +238,7 @@ export class SimNode implements ConnectionTarget {
     const isHeld = (): boolean => this.#slowApply > 0;
     const machine = new VirtualStateMachine(this.#state, this.#disk, isHeld, failpoints);
     const { rows, storageId: disk, facts } = this.#disk;
-    const core = getProtocol(protocol).create({
-      id: this.id,
-      configuration: this.#configuration,
-      storageId: disk,
-      options: options(),
-      rows,
-      applied: machine.applied,
-      random: streams.of(`replica ${this.id}`, of),
-      now: this.#time.now(),
-      ...(bug === undefined ? undefined : { bug }),
-    });
+    const core = this.#createReplica(rows, machine.applied, streams.of(`replica ${this.id}`, of));
     const replica = this.#host?.wrap(core, streams.of(`host ${this.id}`, of)) ?? core;
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
@@ -250,6 +246,33 @@ export class SimNode implements ConnectionTarget {
     const host = new ReplicaRunner({ replica, countPeers, ...ports });
     recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
+  }
+
+  #createReplica(rows: readonly StorageRow[], applied: LogIndex, random: () => number): InspectableReplica {
+    const { protocol, options, bug } = this.#world;
+    return getProtocol(protocol).create({
+      id: this.id,
+      configuration: this.#configuration,
+      storageId: this.#disk.storageId,
+      options: options(),
+      rows,
+      applied,
+      random,
+      now: this.#time.now(),
+      ...(bug === undefined ? undefined : { bug }),
+    });
+  }
+
+  /**
+   * Restores a spare replica from the disk, as after a power loss, without any effect on the run.
+   *
+   * @returns The number of rows that it read.
+   * @throws Error if the replica cannot start from the disk.
+   */
+  rehearseRestart(): number {
+    const { rows, snapshotIndex } = this.#disk;
+    this.#createReplica(rows, snapshotIndex, () => 0);
+    return rows.length;
   }
 
   /** Kills the node immediately. If `power` is true, unsynced data is lost. */

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { KeyValueStore } from '../../../src-main/consensus/kv/store.ts';
 import { BUG_FREE_RAFT_DECISION_LOGIC as RULES } from '../../../src-main/consensus/raft/rules.ts';
 import { sendReply } from '../../../src-main/consensus/raft/state.ts';
+import { PersistentStateMachineData } from '../../../src-main/simulation/engine/virtual-state-machine.ts';
 import type { LivenessCheckPhase } from '../../../src-main/simulation/schedule/schedule.ts';
 import {
   createFaultAction,
@@ -102,9 +103,10 @@ describe('the end of a schedule', () => {
   });
 
   it('reports a node that cannot start again', () => {
-    vi.spyOn(RULES, 'restoreTerm').mockImplementation((term) => {
-      if (term > 0) throw new Error('unreadable');
-      return term;
+    vi.spyOn(PersistentStateMachineData.prototype, 'catchUp').mockImplementation(function (
+      this: PersistentStateMachineData,
+    ) {
+      if (this.store.applied > 0) throw new Error('unreadable');
     });
     expect(run().finding).toMatchObject({ rule: 'replica-failed', text: 'n1: unreadable' });
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import { getNextBallot, getBallotProposer } from '../../../../src-main/consensus/paxos/ballots.ts';
 import type { ReplicaInput, StorageRow } from '../../../../src-main/consensus/replica.ts';
 import { kindsOf, sentBy, value } from '../replica-driver.ts';
@@ -8,6 +9,8 @@ const row = (space: string, key: number, of: unknown): StorageRow => ({ space, k
 const slot = (key: number, ballot: number, term = ballot): StorageRow =>
   row('log', key, { ballot, term, kind: 'command', data: `v${key}` });
 const promised = (term: number): StorageRow => row('meta', 0, { term, votedFor: getBallotProposer(term) });
+const compacted = { index: 1, term: 102, hash: 1 };
+const configuration = createVoterConfiguration(['n1', 'n2', 'n3']);
 
 describe('ballots', () => {
   it('identify their proposer, which picks its lowest ballot above all that it has seen', () => {
@@ -44,6 +47,12 @@ describe('a restarted replica', () => {
       [slot(1, 102)],
       0,
       'Row meta/0 holds the promise 0, but row log/1 was accepted in the higher ballot 1.n2',
+    ],
+    [
+      'whose promise is below its snapshot',
+      [promised(102), row('snapshot', 0, { ...compacted, ballot: 203, configuration, start: compacted })],
+      1,
+      'Row meta/0 holds the promise 1.n2, but row snapshot/0 was accepted in the higher ballot 2.n3',
     ],
     [
       'that lacks a chosen slot',
