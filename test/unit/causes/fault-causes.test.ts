@@ -64,6 +64,11 @@ describe('the causes of a recorded run', () => {
       ['disruptive-member n3 likely', 'network n3 likely'],
     ],
     [
+      'the follower that deposed the leader, and not a kill just after that',
+      [{ partition: { isolate: 'n3' }, for: '1s' }, { wait: 'n1 is follower' }, { after: '2ms', kill: 'n1' }],
+      ['disruptive-member n3 likely', 'network n3 likely'],
+    ],
+    [
       'a follower with a fast clock',
       [{ clockDrift: { node: 'n3', rate: 20 } }],
       ['disruptive-member n3 likely', 'clock n3 likely'],

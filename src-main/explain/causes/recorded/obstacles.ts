@@ -86,8 +86,26 @@ function findAtStart(phase: PhaseContext, test: DelayTest): Obstacle | undefined
 
 /** The leader, or enough of its followers or links, were down or slow. */
 function findImpairedLeader(phase: PhaseContext, estimate: Estimate): Obstacle | undefined {
-  const impairments = phase.impairments.filter((one) => !isOvertakenByExit(one, phase));
+  const stepDownNs = findStepDownNs(phase);
+  const impairments = phase.impairments.filter(
+    (one) => one.fromNs <= stepDownNs && !isOvertakenByExit(one, phase),
+  );
   return findAtStart({ ...phase, impairments }, toTest(phase, getLeaderDelay(phase, phase.leader), estimate));
+}
+
+/**
+ * Returns the time at which the leader stepped down in this phase, or Infinity. No later fault began the phase. A time
+ * from server logs is on another clock than the faults, so it does not count.
+ */
+function findStepDownNs({ events, leader, fromNs }: PhaseContext): Nanoseconds {
+  const stepDown = events.find(
+    (event) =>
+      event.kind === 'role' &&
+      event.via === undefined &&
+      event.atNs >= fromNs &&
+      endsLeadership(event, leader),
+  );
+  return stepDown?.atNs ?? Infinity;
 }
 
 /** True for a fault on the leader's links that began just before the leader went down, and ended before it returned. */
