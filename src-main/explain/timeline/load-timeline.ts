@@ -212,9 +212,21 @@ export async function loadTimelineData(
     marks: marks.marks,
     ballots: ballots.ballots,
     crowds: ballots.crowds,
-    contests: groupBallotsBySlot(ballots.ballots),
+    contests: await loadContests(query, ballots.ballots, fromNs),
     logs: buildLogActivity(commits, columns),
   };
+}
+
+/** Leaves out the slots that were chosen before `fromNs`. A proposer that lags behind still runs ballots for them. */
+async function loadContests(
+  query: TraceQueryFunction,
+  ballots: readonly BallotRow[],
+  fromNs: number,
+): Promise<SlotBallotSummary[]> {
+  const contests = groupBallotsBySlot(ballots);
+  if (contests.every(({ chosen }) => chosen !== null)) return contests;
+  const { nodes } = await query('stateAt', { atNs: fromNs });
+  return contests.filter(({ slot, chosen }) => chosen !== null || nodes.every(({ commit }) => commit < slot));
 }
 
 /** The messages to draw as arrows, and the counts of the rest. */

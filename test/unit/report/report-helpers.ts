@@ -20,10 +20,10 @@ export async function simulate(folder: ExchangeFolder, fields: object, group?: n
     ...fields,
   });
   const scenario = parseScenario('scenario.yaml', text);
-  const { options } = resolveClusterSetup(scenario, {});
+  const { protocol, options } = resolveClusterSetup(scenario, {});
   const header = createRunHeader({
     title: scenario.title,
-    protocol: 'raft',
+    protocol,
     nodes: scenario.cluster.nodes,
     profile: scenario.cluster.profile,
     options,
