@@ -1,5 +1,6 @@
 /** Simulates one schedule (a plan of client calls and faults) to completion and returns the result. */
 import { createInvariantChecker } from '../checks/model/checks.ts';
+import { NODE_FAILURE_CHECK_ID } from '../checks/model/rule-book.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import {
   formatEventId,
@@ -56,7 +57,12 @@ class Run {
     const take = (payload: EventPayload, head: EventHeader): void => this.#take(payload, head);
     this.#simulation = new Simulation(schedule, take, (node, error, at) => {
       const text = `${node}: ${getErrorMessage(error)}`;
-      this.#finding ??= { rule: 'replica-failed', atNs: this.#simulation.timeline.nowNs, text, events: [at] };
+      this.#finding ??= {
+        rule: NODE_FAILURE_CHECK_ID,
+        atNs: this.#simulation.timeline.nowNs,
+        text,
+        events: [at],
+      };
     });
     this.#snapshots = new SnapshotCheck(this.#simulation.nodes);
     // A planted bug must run on to the violation that it teaches, even if it damages the disk first.
@@ -84,8 +90,9 @@ class Run {
   #take(payload: EventPayload, head: EventHeader): void {
     this.#keep?.({ ...head, ...payload });
     this.#liveness?.feed(payload, head);
-    this.#report('state-machine-safety', this.#snapshots.check(payload, head), head);
-    this.#report('replica-failed', this.#restarts?.check(payload, head), head);
+    // A finding that cites an event would be dismissed when the trace is checked again, because no event shows a snapshot.
+    this.#report('state-machine-safety', this.#snapshots.check(payload, head));
+    this.#report(NODE_FAILURE_CHECK_ID, this.#restarts?.check(payload, head), head);
     if (!this.#checks.wants(payload)) return;
     this.#checks.feedParts(payload, head);
     if (this.#checks.findings.length > 0) this.#finding ??= this.#checks.findings[0];

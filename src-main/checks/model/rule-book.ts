@@ -154,6 +154,9 @@ export type RuleId = keyof typeof RULE_DEFINITIONS;
 /** The id under which linearizability results are reported alongside the rules. */
 export const LINEARIZABILITY_CHECK_ID = 'linearizability';
 
+/** The id under which a random schedule reports a node that failed an assertion, or could not restart. */
+export const NODE_FAILURE_CHECK_ID = 'replica-failed';
+
 export const RULE_IDS = Object.keys(RULE_DEFINITIONS) as readonly RuleId[];
 
 /** The rules that apply only to a user's own program. */

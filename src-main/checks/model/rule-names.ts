@@ -1,10 +1,16 @@
 /** The names of rules, for sentences. */
 import { formatList } from '../../text/words.ts';
-import { LINEARIZABILITY_CHECK_ID, RULE_DEFINITIONS, type RuleId } from './rule-book.ts';
+import {
+  LINEARIZABILITY_CHECK_ID,
+  NODE_FAILURE_CHECK_ID,
+  RULE_DEFINITIONS,
+  type RuleId,
+} from './rule-book.ts';
 
 /** Returns a rule's display name, or its id if the rule is unknown. */
 export function getRuleName(id: string): string {
   if (id === LINEARIZABILITY_CHECK_ID) return 'Linearizability';
+  if (id === NODE_FAILURE_CHECK_ID) return 'No node fails';
   return Object.hasOwn(RULE_DEFINITIONS, id) ? RULE_DEFINITIONS[id as RuleId].name : id;
 }
 

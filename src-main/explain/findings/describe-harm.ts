@@ -1,5 +1,9 @@
 /** Says what the violation of each rule means for the clients. */
-import { LINEARIZABILITY_CHECK_ID, type RuleId } from '../../checks/model/rule-book.ts';
+import {
+  LINEARIZABILITY_CHECK_ID,
+  NODE_FAILURE_CHECK_ID,
+  type RuleId,
+} from '../../checks/model/rule-book.ts';
 import { pluralize } from '../wording/format.ts';
 
 const [COULD_LOSE, COULD_DIVERGE, COULD_SPLIT] = [
@@ -9,13 +13,15 @@ const [COULD_LOSE, COULD_DIVERGE, COULD_SPLIT] = [
 ];
 
 /** In the order of their harm. The rules that clients can observe themselves are first. */
-const HARMS: Readonly<Record<RuleId | typeof LINEARIZABILITY_CHECK_ID, string>> = {
+const HARMS: Readonly<
+  Record<RuleId | typeof LINEARIZABILITY_CHECK_ID | typeof NODE_FAILURE_CHECK_ID, string>
+> = {
   'acknowledged-never-lost': `A node lacked an acknowledged write, ${COULD_DIVERGE}`,
   'exactly-once': 'A client’s write was applied twice',
   'lease-and-read-index': 'A client read an outdated value',
   'stale-reads': 'A client’s read did not match the values that the nodes had agreed on',
   [LINEARIZABILITY_CHECK_ID]: 'Clients got results that contradict each other',
-  liveness: 'Service to clients was interrupted, although enough nodes were healthy',
+  liveness: 'The cluster or one of its nodes was stuck, although enough nodes were healthy',
   'state-machine-safety': `Nodes committed different entries, ${COULD_DIVERGE}`,
   'chosen-once': `Two values were chosen for one slot, ${COULD_DIVERGE}`,
   'leader-completeness': `A new leader lacked committed entries, ${COULD_LOSE}`,
@@ -37,6 +43,7 @@ const HARMS: Readonly<Record<RuleId | typeof LINEARIZABILITY_CHECK_ID, string>> 
   'checks-previous-entry': `A follower accepted entries that did not fit its log, ${COULD_DIVERGE}`,
   'refuses-old-terms': `A node obeyed a message of an old term, ${COULD_SPLIT}`,
   monotonic: 'A node’s term or progress went backwards, so it could undo what it had promised or applied',
+  [NODE_FAILURE_CHECK_ID]: 'A node failed, or could not have restarted from its disk',
   'well-behaved': 'The program failed, so clients could not rely on it',
 };
 const ORDER: readonly string[] = Object.keys(HARMS);
