@@ -155,6 +155,25 @@ it('blames slow disks if the syncs of a vote do not fit in the election timeout'
   expect(await listKinds(1)).toEqual(['restart']);
 });
 
+it('does not add a brief obstacle to the length of a cause that had no part in it', async () => {
+  const listPreventedMs = async (by: string) => {
+    const incidents = await run([
+      { kill: 'n1' },
+      { after: '100ms', kill: 'n2' },
+      { after: '600ms', restart: 'n2' },
+      { delay: { on: ['n2>n3', 'n3>n2'], by }, for: '5ms' },
+      { after: '6ms', kill: 'n2', for: '600ms' },
+    ]);
+    const causes = incidents.find(({ lostLeader }) => lostLeader === 'n1')?.causes ?? [];
+    return causes.flatMap(({ preventedElectionNs }) =>
+      preventedElectionNs ? Math.round(preventedElectionNs / 1e6) : [],
+    );
+  };
+  const expected = await listPreventedMs('1ms');
+  expect(expected).not.toEqual([]);
+  expect(await listPreventedMs('1s')).toEqual(expected);
+});
+
 describe('a leader that was lost around a sleep of the machine', () => {
   const delay = { delay: { on: ['n1>n2', 'n1>n3'], by: '1s' } };
   const system = { id: 'consul', name: 'Consul', version: '1.7.3' };

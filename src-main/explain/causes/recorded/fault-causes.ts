@@ -87,7 +87,7 @@ export async function explainRecordedOutage(
     return [
       blameProlonging(
         fault,
-        obstacles.filter((obstacle) => !obstacle.isCausedBy(others)),
+        obstacles.filter((obstacle) => obstacle.isCausedBy(blamed) && !obstacle.isCausedBy(others)),
         blamed,
         run,
       ),
