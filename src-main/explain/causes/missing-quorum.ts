@@ -1,7 +1,6 @@
 /** Finds in server logs the members whose absence left no quorum during an outage. */
 import { haltsNode, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
-import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import type { Impairment } from './recorded/impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './recorded/lost-majority.ts';
@@ -148,10 +147,8 @@ function findTimesWithoutQuorum(
 }
 
 function blameAbsence(logs: LogEvidence, impairment: Impairment, obstacles: readonly Obstacle[]): Suspect[] {
-  const preventedElectionNs = getTotalDurationNs(
-    obstacles.filter(({ active }) => active.includes(impairment)),
-  );
+  const preventedElection = obstacles.filter(({ active }) => active.includes(impairment));
   return impairment.fault.targets
     .flatMap((node) => explainOutage(logs, node, impairment.fromNs).slice(0, 1))
-    .map((suspect) => ({ ...suspect, role: 'prolonged', preventedElectionNs }));
+    .map((suspect) => ({ ...suspect, role: 'prolonged', preventedElection }));
 }

@@ -10,6 +10,7 @@ import type {
   TraceInfo,
 } from '../../api/index.ts';
 import { formatEventId } from '../../trace/model/events.ts';
+import { addInterval, getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { FailedConnections } from '../../formats/model/diagnosis.ts';
 import { getBoundRounding } from '../wording/time.ts';
@@ -28,19 +29,13 @@ export interface Observation {
 
 export interface Suspect extends Pick<
   Cause,
-  | 'kind'
-  | 'node'
-  | 'certainty'
-  | 'preventedElectionNs'
-  | 'isRemoval'
-  | 'isSplitVote'
-  | 'withoutQuorum'
-  | 'warning'
-  | 'remedy'
+  'kind' | 'node' | 'certainty' | 'isRemoval' | 'isSplitVote' | 'withoutQuorum' | 'warning' | 'remedy'
 > {
   /** By default, `began`. */
   readonly role?: Cause['role'];
   readonly injected?: Cause['injected'];
+  /** The times at which it kept every node from being elected. Undefined if they are not known. */
+  readonly preventedElection?: readonly TimeInterval[] | undefined;
   readonly observations: readonly Observation[];
   /** Replaces the usual title of the kind. A string already names its members. */
   readonly title?: Title | string;
@@ -99,7 +94,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         certainty,
         role = 'began',
         injected = [],
-        preventedElectionNs,
+        preventedElection = [],
         isRemoval,
         isSplitVote,
         withoutQuorum,
@@ -117,7 +112,8 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         ...(isSplitVote && { isSplitVote }),
         ...(withoutQuorum && { withoutQuorum }),
         ...(warning && { warning }),
-        ...(preventedElectionNs && info.coverage.times !== 'none' ? { preventedElectionNs } : {}),
+        ...(preventedElection.length > 0 &&
+          info.coverage.times !== 'none' && { preventedElectionNs: getTotalDurationNs(preventedElection) }),
         title: typeof title === 'string' ? title : node === null ? title[0] : `${title.join(' ')} ${node}`,
         evidence: observations
           .slice(0, OBSERVATIONS_MAX)
@@ -140,13 +136,16 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
     );
 }
 
-/** A second suspect from logs repeats the first, but every injected fault is named. */
-function mergeSuspects(first: Suspect, { injected = [], observations }: Suspect): Suspect {
-  if (injected.length === 0) return first;
+/** The evidence of a second suspect from logs repeats the first, but every injected fault is named. */
+function mergeSuspects(first: Suspect, { injected = [], preventedElection, observations }: Suspect): Suspect {
   return {
     ...first,
-    injected: [...(first.injected ?? []), ...injected],
-    observations: [...first.observations, ...observations],
+    preventedElection:
+      first.preventedElection && preventedElection?.reduce(addInterval, [...first.preventedElection]),
+    ...(injected.length > 0 && {
+      injected: [...(first.injected ?? []), ...injected],
+      observations: [...first.observations, ...observations],
+    }),
   };
 }
 

@@ -155,23 +155,18 @@ it('blames slow disks if the syncs of a vote do not fit in the election timeout'
   expect(await listKinds(1)).toEqual(['restart']);
 });
 
-it('does not add a brief obstacle to the length of a cause that had no part in it', async () => {
-  const listPreventedMs = async (by: string) => {
-    const incidents = await run([
-      { kill: 'n1' },
-      { after: '100ms', kill: 'n2' },
-      { after: '600ms', restart: 'n2' },
-      { delay: { on: ['n2>n3', 'n3>n2'], by }, for: '5ms' },
-      { after: '6ms', kill: 'n2', for: '600ms' },
-    ]);
-    const causes = incidents.find(({ lostLeader }) => lostLeader === 'n1')?.causes ?? [];
-    return causes.flatMap(({ preventedElectionNs }) =>
-      preventedElectionNs ? Math.round(preventedElectionNs / 1e6) : [],
-    );
-  };
-  const expected = await listPreventedMs('1ms');
-  expect(expected).not.toEqual([]);
-  expect(await listPreventedMs('1s')).toEqual(expected);
+it('adds up the times for which a cause prevented an election, without an unrelated brief obstacle', async () => {
+  const incidents = await run([
+    { kill: 'n1' },
+    { after: '100ms', kill: 'n2' },
+    { after: '600ms', restart: 'n2' },
+    { delay: { on: ['n2>n3', 'n3>n2'], by: '1s' }, for: '5ms' },
+    { after: '6ms', kill: 'n2', for: '600ms' },
+  ]);
+  const cause = incidents
+    .find(({ lostLeader }) => lostLeader === 'n1')
+    ?.causes.find(({ node }) => node === 'n2');
+  expect(cause?.preventedElectionNs / 1e6).toBeCloseTo(1_200, 0);
 });
 
 describe('a leader that was lost around a sleep of the machine', () => {

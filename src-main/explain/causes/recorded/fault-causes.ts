@@ -8,7 +8,7 @@ import {
   selectClaims,
 } from '../../../api/index.ts';
 import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../../api/index.ts';
-import { getTotalDurationNs, type TimeInterval } from '../../../trace/model/time-intervals.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import { formatList } from '../../wording/format.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import {
@@ -225,7 +225,7 @@ function blameProlonging(
       obstacles.some((obstacle) => obstacle.isCertain && obstacle.isBlockedBy(blamed)) ? 'logged' : 'likely',
     ),
     role: 'prolonged',
-    preventedElectionNs: isOwnLength && !hasElection ? getTotalDurationNs(preventing) : 0,
+    preventedElection: isOwnLength && !hasElection ? preventing : undefined,
   };
 }
 
