@@ -148,11 +148,30 @@ export class LivenessCheck {
     return undefined;
   }
 
+  *#awaitCatchUp(healthy: readonly NodeId[]): LivenessSteps {
+    const problem = yield* this.#awaitApplied(healthy);
+    if (problem === undefined || !this.#leaderNeedsWrite) return problem;
+    return (yield* this.#awaitCommit()) ?? (yield* this.#awaitApplied(healthy));
+  }
+
+  /** Without a no-op, a new Raft leader learns what its predecessor committed only through a write (Raft §5.4.2). */
+  get #leaderNeedsWrite(): boolean {
+    const { options, leader } = this.#simulation;
+    const status = leader?.status;
+    const lacksNoOp = 'termStartNoOp' in options && !options.termStartNoOp;
+    return (
+      lacksNoOp &&
+      status !== undefined &&
+      status.commitIndex < this.#acknowledged &&
+      status.runs.at(-1)?.term !== status.term
+    );
+  }
+
   /**
    * Waits until those of the given nodes that are members have applied the probe's latest write. The clients stop,
    * because their writes could hide a node that catches up only while the log grows, or outrun a slow snapshot.
    */
-  *#awaitCatchUp(healthy: readonly NodeId[]): LivenessSteps {
+  *#awaitApplied(healthy: readonly NodeId[]): LivenessSteps {
     this.#simulation.stopClients();
     const { nodes } = this.#simulation;
     const { settleWithinNs } = this.#plan;

@@ -1,9 +1,11 @@
 /** Each test breaks one thing that only the end of a run can notice. */
+import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { KeyValueStore } from '../../../src-main/consensus/kv/store.ts';
 import { BUG_FREE_RAFT_DECISION_LOGIC as RULES } from '../../../src-main/consensus/raft/rules.ts';
 import { sendReply } from '../../../src-main/consensus/raft/state.ts';
 import { PersistentStateMachineData } from '../../../src-main/simulation/engine/virtual-state-machine.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { LivenessCheckPhase } from '../../../src-main/simulation/schedule/schedule.ts';
 import {
   createFaultAction,
@@ -76,6 +78,14 @@ describe('the end of a schedule', () => {
     });
     expect(result.finding).toBeUndefined();
     expect(eventsOf(result, 'restore')[0]!.atNs).toBeGreaterThan(6_000 * MS);
+  });
+
+  it('writes again if a leader without a no-op cannot know what its removed predecessor committed', () => {
+    const text = readFileSync(new URL('leader-without-no-op.schedule.json', import.meta.url), 'utf8');
+    const result = runWithTrace(parseSchedule(text));
+    expect(result.finding).toBeUndefined();
+    // The recovery has two probes instead of one, and the restart has the third.
+    expect(eventsOf(result, 'complete').at(-1)).toMatchObject({ operation: 'probe3/1', outcome: 'ok' });
   });
 
   it('does not wait for a node that has lost its disk', () => {
