@@ -59,3 +59,6 @@ export function queryTrace<Q extends QueryName>(
 ): Promise<QueryResult<Q>> {
   return bridge.call('query', { runId, query, params }) as Promise<QueryResult<Q>>;
 }
+
+/** The key in `localStorage` under which the web host leaves the secret that its API requires. */
+export const API_SECRET_KEY = 'quorum-lab.api-secret';

@@ -1,6 +1,8 @@
 /**
  * Authenticates requests to the local web server. A request must use the server's own host name and port,
- * come from one of its pages, and carry the cookie that was issued for the one-time token.
+ * come from one of its pages, and carry the cookie that was issued for the one-time token. A browser also sends
+ * that cookie to every other port of the host, so the API needs a secret as well. The page keeps it in storage that
+ * only its own port can read.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -9,6 +11,7 @@ export class BrowserAuth {
   readonly #hosts: ReadonlySet<string>;
   readonly #cookieName: string;
   readonly #session = randomBytes(32).toString('base64url');
+  readonly #secret = randomBytes(32).toString('base64url');
   #token: string | undefined = randomBytes(24).toString('base64url');
 
   constructor(port: number) {
@@ -42,14 +45,23 @@ export class BrowserAuth {
     return given !== undefined && equal(given, this.#session);
   }
 
+  /** True if the request may use the API. */
+  isFromPage(request: IncomingMessage): boolean {
+    const secret = URL.parse(request.url ?? '', 'http://lab')?.searchParams.get('secret') ?? '';
+    return this.isSameOrigin(request, true) && this.isAuthenticated(request) && equal(secret, this.#secret);
+  }
+
   /**
-   * Exchanges the one-time token for a Set-Cookie header. Returns undefined if the token is wrong or already
-   * used.
+   * Exchanges the one-time token for a Set-Cookie header and the page's secret. Returns undefined if the token is
+   * wrong or already used.
    */
-  redeemToken(token: string): string | undefined {
+  redeemToken(token: string): { cookie: string; secret: string } | undefined {
     if (this.#token === undefined || !equal(token, this.#token)) return undefined;
     this.#token = undefined;
-    return `${this.#cookieName}=${this.#session}; HttpOnly; SameSite=Strict; Path=/`;
+    return {
+      cookie: `${this.#cookieName}=${this.#session}; HttpOnly; SameSite=Strict; Path=/`,
+      secret: this.#secret,
+    };
   }
 }
 

@@ -5,6 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer } from 'ws';
+import { API_SECRET_KEY } from '../api/bridge.ts';
 import { MAX_API_CALL_BYTES, UPLOAD_FILES_MAX } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
 import type { UserProgram } from '../node/node-messages.ts';
@@ -93,7 +94,7 @@ async function listen(lab: AppBackend, links: string[], port: number): Promise<B
     // The socket has no error listener until the WebSocket takes over, so a connection reset would otherwise
     // crash the process.
     socket.on('error', () => socket.destroy());
-    if (request.url !== '/api' || !auth.isSameOrigin(request, true) || !auth.isAuthenticated(request)) {
+    if (!request.url?.startsWith('/api?') || !auth.isFromPage(request)) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
       return;
     }
@@ -126,7 +127,7 @@ async function answer(
   const url = new URL(request.url ?? '/', 'http://lab');
   const token = url.searchParams.get('token');
   if (request.method === 'GET' && url.pathname === '/' && token !== null) {
-    const cookie = auth.redeemToken(token);
+    const { cookie, secret } = auth.redeemToken(token) ?? {};
     if (cookie === undefined && !auth.isAuthenticated(request)) return sendError(response, 403, USED);
     // Use a meta refresh, because a redirect that started at another site would not send a SameSite=Strict
     // cookie.
@@ -135,8 +136,10 @@ async function answer(
       'cache-control': 'no-store',
       ...(cookie ? { 'set-cookie': cookie } : {}),
     });
+    const script =
+      secret === undefined ? '' : `<script>localStorage.setItem('${API_SECRET_KEY}', '${secret}')</script>`;
     response.end(
-      '<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><meta http-equiv="refresh" content="0;url=/"><title>Quorum Lab</title>',
+      `<!doctype html><meta charset="utf-8">${script}<link rel="icon" href="data:,"><meta http-equiv="refresh" content="0;url=/"><title>Quorum Lab</title>`,
     );
     return;
   }
@@ -180,7 +183,7 @@ async function receiveUpload(
   auth: BrowserAuth,
   lab: AppBackend,
 ): Promise<void> {
-  if (!auth.isSameOrigin(request, true))
+  if (!auth.isFromPage(request))
     return sendError(response, 403, 'Uploads are accepted only from the Quorum Lab page.');
   const header = request.headers['x-file-name'];
   const names = typeof header === 'string' ? header.split(',').map(decodeName) : ['the file'];

@@ -15,6 +15,11 @@ export function applySecurityRestrictions(): void {
   // `enableSandbox` would override the user's --no-sandbox, and as root Chromium's processes would then crash
   // in a loop.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
+  // Chromium would download a dictionary from Google, even for a window that has `spellcheck: false`.
+  app.on('session-created', (session) => {
+    session.setSpellCheckerLanguages([]);
+    session.setSpellCheckerEnabled(false);
+  });
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event) => {
       if (!isAppUrl(event.url)) event.preventDefault();

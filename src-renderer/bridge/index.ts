@@ -1,4 +1,4 @@
-import type { BrowserFile } from '../../src-main/api/index.ts';
+import { API_SECRET_KEY, type BrowserFile } from '../../src-main/api/index.ts';
 import { listActivities, trackPromise } from './activity.ts';
 import type { BackendConnection } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
@@ -32,7 +32,7 @@ function chooseBridge(): BackendConnection {
 function socketBridge(location: Location): BackendConnection {
   const url = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/api`;
   return new SocketBridge({
-    openSocket: () => new WebSocket(url) as WebSocketLike,
+    openSocket: () => new WebSocket(addSecret(url)) as WebSocketLike,
     upload,
     // Use a timer instead of `requestAnimationFrame`, which would force layout and paint even if nothing has
     // changed.
@@ -41,11 +41,16 @@ function socketBridge(location: Location): BackendConnection {
   });
 }
 
+/** Reads the secret each time, because another tab may have opened the link of a restarted lab. */
+function addSecret(url: string): string {
+  return `${url}?secret=${localStorage.getItem(API_SECRET_KEY) ?? ''}`;
+}
+
 /** Uploads files in one request. Multiple files are concatenated, and a header lists their lengths. */
 async function upload(files: readonly BrowserFile[], headers: Record<string, string>): Promise<unknown> {
   const names = files.map(({ name }) => encodeURIComponent(name)).join(',');
   const lengths = files.map(({ size }) => size).join(',');
-  const response = await fetch('/upload', {
+  const response = await fetch(addSecret('/upload'), {
     method: 'POST',
     headers: { 'x-file-name': names, 'x-file-bytes': lengths, ...headers },
     body: new Blob(await Promise.all(files.map((file) => file.arrayBuffer()))),

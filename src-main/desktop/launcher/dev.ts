@@ -43,7 +43,7 @@ async function main(): Promise<void> {
       proxy: {
         '/api': { ...toLab, ws: true },
         // Proxy the one-time token, uploads and downloads. The page itself is served from its sources.
-        [String.raw`^/(\?token=|upload$|download/)`]: toLab,
+        [String.raw`^/(\?token=|upload\?|download/)`]: toLab,
       },
     },
   });
