@@ -33,6 +33,8 @@ const MIB = 2 ** 20;
  */
 export const FOREIGN_HEAP_MIB_MAX = 96;
 const RSS_BYTES_MAX = 200 * MIB;
+/** By default, V8 lets short-lived garbage grow to over 100 MiB, which would count against the limit. */
+const FOREIGN_FLAGS = ['--max-semi-space-size=4'];
 /**
  * V8 flags for low latency. A reader works in bursts of a few milliseconds, so it uses the baseline compiler
  * immediately. The optimizing compiler would finish too late and occupy a CPU. The young generation is large
@@ -128,7 +130,9 @@ export class TraceReaderProcess {
         else if (message.kind === 'error')
           this.#take(message.id)?.reject(new Error(this.#named(message.error)));
       },
-      foreign ? { heapMibMax: migrating?.heapMibMax ?? FOREIGN_HEAP_MIB_MAX } : { flags: LOW_LATENCY_FLAGS },
+      foreign
+        ? { heapMibMax: migrating?.heapMibMax ?? FOREIGN_HEAP_MIB_MAX, flags: FOREIGN_FLAGS }
+        : { flags: LOW_LATENCY_FLAGS },
     );
     this.#watch = foreign ? new ProcessWatchdog(this.#child) : undefined;
     void this.#child.exited.then((exit) => {

@@ -64,7 +64,7 @@ onUnmounted(() => {
       data-testid="summary"
     >
       <ErrorMessage v-if="store.error" :text="store.error" />
-      <template v-if="store.summary && store.info && store.picture">
+      <template v-if="store.summary && store.info">
         <header class="grid grid-cols-1 justify-items-start gap-1.5">
           <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight max-sm:text-large max-sm:leading-7">
             {{ replaceUnprintable(store.summary.headline) }}
@@ -100,7 +100,7 @@ onUnmounted(() => {
           >
         </div>
         <OtherWarnings v-if="warnings?.isProminent" :table="warnings" />
-        <LanePicture :picture="store.picture" :info="store.info" />
+        <LanePicture v-if="store.picture" :picture="store.picture" :info="store.info" />
         <EffectTable :summary="store.summary" :info="store.info" />
         <OtherWarnings v-if="warnings && !warnings.isProminent" :table="warnings" />
         <SummaryAppendix v-if="warnings" :warnings="warnings" :summary="store.summary" :info="store.info" />

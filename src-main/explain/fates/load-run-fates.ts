@@ -1,14 +1,18 @@
 /** Loads what became of the writes of a whole run, for its summary and its JSON output. */
 import type { Fate, FateTotals, TraceInfo, TraceQueryFunction, WriteFates } from '../../api/index.ts';
 import type { FateFields } from '../../formats/model/incidents.ts';
+import { OptionalParts } from '../summary/opening/optional-parts.ts';
 
 export interface RunFates extends WriteFates {
   /** Null if the writes were not counted. */
   readonly totals: FateTotals | null;
+  /** Set if a query failed. It says so, with the cause. */
+  readonly failure?: string;
 }
 
 /** A live run with more operations than this is under load, and following its writes at every refresh would slow it. */
 const LIVE_OPERATIONS_MAX = 1_000;
+const PART = 'what became of the writes';
 const NO_WRITES = { isFinal: false, writes: [], staleReads: [] };
 const NO_COUNTS: Record<Fate, number> = {
   committed: 0,
@@ -23,7 +27,12 @@ export async function loadRunFates(ask: TraceQueryFunction, info: TraceInfo): Pr
   if (info.operations === 0) return { ...NO_WRITES, totals: { counts: NO_COUNTS, unacknowledged: 0 } };
   // A live run grows between queries, so both ask about the same time.
   const time = info.status === 'recording' ? { atNs: info.durationNs } : {};
-  return { ...(await ask('fates', time)), totals: await ask('fateCounts', time) };
+  const parts = new OptionalParts(ask);
+  const listed = await parts.load(PART, (ask) => ask('fates', time));
+  // Each query that exceeds a limit brings an external trace closer to being refused.
+  const totals = listed && (await parts.load(PART, (ask) => ask('fateCounts', time)));
+  const [failure] = parts.failures;
+  return { ...(listed ?? NO_WRITES), totals: totals ?? null, ...(failure !== undefined && { failure }) };
 }
 
 /** Like {@link loadRunFates}, for a view that keeps reloading while the run is live. */

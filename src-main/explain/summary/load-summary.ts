@@ -74,11 +74,14 @@ import { addFatesToEffect } from '../fates/add-fates-to-effect.ts';
 import { loadRunFates, toFateFields, type RunFates } from '../fates/load-run-fates.ts';
 import { describeSuccesses, loadCasMismatches } from '../wording/operation-totals.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
+import { OptionalParts } from './opening/optional-parts.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
 const DETAILED_MAX = 20;
 /** With more incidents than this, the opening sentences name only the worst. */
 const NAMED_MAX = 4;
+const WAITS = 'how long clients waited';
+
 /** @param check The result of checking the trace, or null if there is none. */
 export async function loadSummary(
   ask: TraceQueryFunction,
@@ -102,38 +105,48 @@ export async function summarizeIncidents(
   const { info } = run;
   const warnings = await accountForWarnings(ask, loaded);
   const detailed = new Set(gravest.slice(0, DETAILED_MAX));
-  const slowdowns = await addSlowParts(ask, loaded.slowdowns, run);
+  const parts = new OptionalParts(ask);
+  const slowdowns =
+    (await parts.load('where slow writes waited', (ask) => addSlowParts(ask, loaded.slowdowns, run))) ??
+    loaded.slowdowns;
   const findings = listFindings(verdict, (await ask('findings', {})).findings);
   // A fault that slowed no write may still have caused a violation, so it is then not called quiet.
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
-  const dataLoss = await findDataLoss(ask, run, verdict, findings);
+  const dataLoss = await parts.load('how data was lost', (ask) => findDataLoss(ask, run, verdict, findings));
   const fates = knownFates ?? (await loadRunFates(ask, info));
   const completed = shown.map((one) =>
     addDataLoss(addSlowdownsToEffect(addFatesToEffect(one, fates, run), slowdowns, info), dataLoss),
   );
-  const incidents = await loadEach(completed, async (incident, at): Promise<Incident> =>
-    detailed.has(incident.number)
-      ? {
-          ...(await addFailedRounds(ask, incident, run)),
-          evidence: await loadEvidence(ask, incident, completed[at - 1], info),
-        }
-      : incident,
-  );
+  const addDetails = (ask: TraceQueryFunction): Promise<Incident[]> =>
+    loadEach(completed, async (incident, at): Promise<Incident> =>
+      detailed.has(incident.number)
+        ? {
+            ...(await addFailedRounds(ask, incident, run)),
+            evidence: await loadEvidence(ask, incident, completed[at - 1], info),
+          }
+        : incident,
+    );
+  const incidents = (await parts.load('the evidence for its incidents', addDetails)) ?? completed;
   const program = await describeProgramEvents(ask, info);
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
-  const longestWait =
-    info.operations > 0 ? omitSlowWrite((await ask('keyMoments', {})).unanswered, slowdowns) : null;
+  const { longestWait, backlog } = await loadClientWaits(parts, info, slowdowns);
   const result = {
     slowdowns,
     ...run,
     unlisted,
-    longestOutage: await diagnoseLongestOutage(ask, incidents, run),
-    longWait: await loadLongWait(ask, longestWait, incidents, run),
-    backlog: info.operations > 0 || info.groups ? (await ask('backlog', {})).backlog : null,
-    memberGap: await loadLongestMemberGap(ask, incidents, run),
-    firstLeader: await loadFirstLeaderWait(ask, run, incidents),
+    longestOutage: await parts.load('the cause of the longest outage', (ask) =>
+      diagnoseLongestOutage(ask, incidents, run),
+    ),
+    longWait: await parts.load(WAITS, (ask) => loadLongWait(ask, longestWait, incidents, run)),
+    backlog,
+    memberGap: await parts.load('how long nodes were missing', (ask) =>
+      loadLongestMemberGap(ask, incidents, run),
+    ),
+    firstLeader: await parts.load('the wait for the first leader', (ask) =>
+      loadFirstLeaderWait(ask, run, incidents),
+    ),
     incidents,
     incidentCount: count,
     claims,
@@ -154,11 +167,16 @@ export async function summarizeIncidents(
   ];
   const outcome = describeOutcome(result, coverage);
   const story = buildStory({ run, incidents, slowdowns, dataLoss, isViolated: findings.length > 0 });
+  const facts = await loadFacts(parts, result);
+  const clients = await parts.load('the totals of the clients', (ask) =>
+    describeClients(ask, info, repeatsOutage(longestWait, run) ? null : longestWait),
+  );
+  const failures = [...(fates.failure === undefined ? [] : [fates.failure]), ...parts.failures];
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
     ...outcome,
-    ...(await loadFacts(ask, result)),
-    caveats: [...outcome.caveats, ...listSimulationCaveats(result)],
+    ...facts,
+    caveats: [...failures, ...outcome.caveats, ...listSimulationCaveats(result)],
     lostWrites: dataLoss?.writes ?? null,
     ...toFateFields(fates),
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],
@@ -171,7 +189,7 @@ export async function summarizeIncidents(
           ...describeSleeps(info.sleeps),
           ...describeIncidents(result),
           ...coverage,
-          ...(await describeClients(ask, info, repeatsOutage(longestWait, run) ? null : longestWait)),
+          ...(clients ?? []),
           ...program.mistakes,
           ...verdictSentences,
         ],
@@ -186,6 +204,22 @@ export async function summarizeIncidents(
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
   return addFatesToOpening(await addWholeRun(ask, summary, result), result);
+}
+
+async function loadClientWaits(
+  parts: OptionalParts,
+  info: TraceInfo,
+  slowdowns: RunResult['slowdowns'],
+): Promise<{ longestWait: ClientImpact['unanswered']; backlog: RunResult['backlog'] }> {
+  const moments = info.operations > 0 ? await parts.load(WAITS, (ask) => ask('keyMoments', {})) : undefined;
+  const hasLoad = info.operations > 0 || info.groups;
+  const load = hasLoad
+    ? await parts.load('whether the load was sustained', (ask) => ask('backlog', {}))
+    : undefined;
+  return {
+    longestWait: moments ? omitSlowWrite(moments.unanswered, slowdowns) : null,
+    backlog: load?.backlog ?? null,
+  };
 }
 
 /** Adds what is true of the whole run, and not of one incident: the other ranges, and the clients' backlog. */

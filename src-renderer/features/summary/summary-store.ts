@@ -20,6 +20,7 @@ import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
 import { loadLiveFates } from '../../../src-main/explain/fates/load-run-fates.ts';
 import { getCloseUpRange, widenForCloseUp } from '../../../src-main/explain/summary/close-up.ts';
 import { summarizeIncidents } from '../../../src-main/explain/summary/load-summary.ts';
+import { OptionalParts } from '../../../src-main/explain/summary/opening/optional-parts.ts';
 import { findIncident } from '../../../src-main/explain/summary-layout/effect-table.ts';
 import {
   loadSummaryPicture,
@@ -49,7 +50,9 @@ export const useSummaryStore = defineStore('summary', () => {
     check: TraceCheckResult | null;
     summary: IncidentSummary;
     info: TraceInfo;
-    picture: LanePicture;
+    picture: LanePicture | undefined;
+    /** Says why there is no picture. */
+    failure: string | undefined;
   } | null> {
     const { loaded } = incidents;
     const ask = cachedQuery.value;
@@ -59,7 +62,9 @@ export const useSummaryStore = defineStore('summary', () => {
     const fates = await loadLiveFates(ask, info);
     const { check, verdict } = checks;
     const summary = await summarizeIncidents(ask, loaded, verdict, fates);
-    return { check, summary, info, picture: await loadSummaryPicture(ask, info, summary) };
+    const parts = new OptionalParts(ask);
+    const picture = await parts.load('its picture', (ask) => loadSummaryPicture(ask, info, summary));
+    return { check, summary, info, picture, failure: parts.failures[0] };
   }
   const isWanted = computed(() => isShown.value && visibility.value !== 'hidden');
   const sources = computed(() => [incidents.loaded, checks.check]);
@@ -72,7 +77,7 @@ export const useSummaryStore = defineStore('summary', () => {
       showsOutdated: true,
     },
   );
-  const error = computed(() => incidents.error ?? ownError.value);
+  const error = computed(() => incidents.error ?? ownError.value ?? answer.value?.failure);
   // The incidents of a live run are reloaded only when they change, but its duration and clients keep growing.
   const refresh = useIntervalFn(incidents.reload, LIVE_REFRESH_MS, {
     immediate: false,

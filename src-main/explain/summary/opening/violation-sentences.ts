@@ -53,12 +53,12 @@ export function describeViolationEffect({
   const holds = (id: string): boolean =>
     verdict?.rules.some((rule) => rule.id === id && rule.verdict === 'holds' && rule.checked > 0) === true;
   // One faulty node can give a write the fate `lost`, although the checks find that write on the other nodes.
-  const isNoneLost = holds(NO_LOST_WRITES) && !fates.totals?.counts.lost;
+  const mayBeLost = fates.failure !== undefined || Boolean(fates.totals?.counts.lost);
+  const isNoneLost = holds(NO_LOST_WRITES) && !mayBeLost;
   if (violated.some((rule) => rule !== NO_LOST_WRITES && isSeenByClients(rule)))
     return isNoneLost ? 'no acknowledged write was lost' : undefined;
   // The check of linearizability leaves out local reads, which may have returned a write that was then lost.
-  if (holds(LINEARIZABILITY_CHECK_ID) && !fates.totals?.counts.lost)
-    return 'no client saw a wrong result in this run';
+  if (holds(LINEARIZABILITY_CHECK_ID) && !mayBeLost) return 'no client saw a wrong result in this run';
   return info.operations === 0 && info.coverage.clients !== 'none'
     ? 'no client was running, so none was affected'
     : undefined;

@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../../../model/events.ts';
 import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 
-export interface Creation {
+interface Creation {
   readonly operation: OperationId | null;
   readonly index: LogIndex;
   readonly term: Term;
@@ -25,16 +25,11 @@ const searched = new WeakMap<
   Map<OperationId, { toNs: Nanoseconds; indexes: Set<LogIndex> }>
 >();
 
-export function readCreations(trace: QueryableTrace, fromNs: Nanoseconds, toNs: Nanoseconds): Creation[] {
-  return trace
-    .statement(
-      `SELECT entry.value ->> '$.id' AS operation, (body ->> '$.first') + entry.key AS "index", body ->> '$.term' AS term
-      FROM event INDEXED BY event_by_kind, json_each(body, '$.entries') AS entry
-      WHERE kind IN ('append', 'accept', 'revealed', 'inherited') AND at_ns >= ? AND at_ns <= ?
-        AND instr(body, '"entries"') > 0`,
-    )
-    .all(fromNs, toNs) as Creation[];
-}
+/** Selects the {@link Creation} of each entry from `@fromNs` to `@toNs`. */
+export const SELECT_CREATIONS = `SELECT entry.value ->> '$.id' AS operation, (body ->> '$.first') + entry.key AS "index", body ->> '$.term' AS term
+  FROM event INDEXED BY event_by_kind, json_each(body, '$.entries') AS entry
+  WHERE kind IN ('append', 'accept', 'revealed', 'inherited') AND at_ns >= @fromNs AND at_ns <= @toNs
+    AND instr(body, '"entries"') > 0`;
 
 /** Returns the indexes of each operation's entries. It may include entries that were created after the time range. */
 export function findEntryIndexes(
@@ -55,7 +50,10 @@ export function findEntryIndexes(
   let readNs = -1;
   for (const { fromNs, toNs } of ranges.sort((a, b) => a.fromNs - b.fromNs)) {
     if (toNs <= readNs) continue;
-    for (const { operation, index } of readCreations(trace, Math.max(fromNs, readNs + 1), toNs))
+    const creations = trace
+      .statement(SELECT_CREATIONS)
+      .iterate({ fromNs: Math.max(fromNs, readNs + 1), toNs });
+    for (const { operation, index } of creations as Iterable<Creation>)
       if (operation !== null) found.get(operation)?.add(index);
     readNs = toNs;
   }

@@ -1,8 +1,9 @@
 /**
  * Implements the `fateCounts` query. Nearly every write of a long run is the only entry that was ever created at its
  * index, below a node's commit index. Such a write is committed, so only the others are followed through the events.
+ * SQLite sorts on disk, and the others are followed in batches, so the memory does not grow with the run.
  */
-import type { LogIndex, OperationId } from '../../../../consensus/replica.ts';
+import type { LogIndex, OperationId, Term } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
 import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
@@ -12,23 +13,35 @@ import { findLogRangeAtIndex, type NodeState } from '../../../model/state/state.
 import { readRunOptions } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getClusterStateAt } from '../state-at.ts';
-import { readCreations, type Creation } from './created-entries.ts';
+import { SELECT_CREATIONS } from './created-entries.ts';
 import { resolveTime } from './fates.ts';
 import { judgeAtIndexes, SELECT_OPERATIONS } from './judge-writes.ts';
 import { AND_IS_WRITE } from '../clients/operations.ts';
 
-type CountedWrite = Pick<ClientWrite, 'operation' | 'outcome'>;
+/** Following a write takes about 7 kB in a cluster of three. */
+const BATCH_WRITES = 2_000;
+
+/** An entry of a write, and the number of all entries that were created at its index. */
+type Entry = [index: LogIndex, term: Term, created: number];
+interface CountedWrite extends Pick<ClientWrite, 'operation' | 'outcome'> {
+  /** A JSON list of {@link Entry}. */
+  readonly entries: string;
+}
+
+/** Groups instead of joining, because SQLite would scan all entries for each write. */
+const SELECT_WRITES = `SELECT operation, max(outcome) AS outcome, json_group_array(json_array("index", term, created)) FILTER (WHERE created) AS entries
+  FROM (
+    SELECT operation, outcome, invokedNs, NULL AS "index", NULL AS term, NULL AS created FROM (${SELECT_OPERATIONS} ${AND_IS_WRITE})
+    UNION ALL
+    SELECT operation, NULL, NULL, "index", term, count(*) OVER (PARTITION BY "index") FROM (${SELECT_CREATIONS})
+  )
+  GROUP BY operation HAVING max(outcome) IS NOT NULL ORDER BY max(invokedNs)`;
 
 export function queryFateCounts(trace: QueryableTrace, params: QueryParams<'fateCounts'>): FateTotals {
   const { atNs, isFinal } = resolveTime(trace, params.atNs);
-  const writes = trace
-    .statement(`SELECT operation, outcome FROM (${SELECT_OPERATIONS} ${AND_IS_WRITE})`)
-    .all({ atNs }) as CountedWrite[];
-  const fates = findFates(trace, writes, atNs);
   const counts = Object.fromEntries(FATES.map((fate) => [fate, 0])) as Record<Fate, number>;
   const totals = { counts, unacknowledged: 0 };
-  for (const { operation, outcome } of writes) {
-    const fate = fates.get(operation) ?? 'unknown';
+  for (const [outcome, fate] of listFates(trace, atNs)) {
     counts[fate]++;
     if (fate === 'committed' && (outcome === 'unknown' || (outcome === 'open' && isFinal)))
       totals.unacknowledged++;
@@ -36,34 +49,41 @@ export function queryFateCounts(trace: QueryableTrace, params: QueryParams<'fate
   return totals;
 }
 
-function findFates(
-  trace: QueryableTrace,
-  writes: readonly CountedWrite[],
-  atNs: Nanoseconds,
-): Map<OperationId | null, Fate> {
-  const fates = new Map<OperationId | null, Fate>();
-  if (writes.length === 0 || trace.coverage.logs === 'none') return fates;
-  const creations = readCreations(trace, 0, atNs);
-  const created = new Map<LogIndex, number>();
-  for (const { index } of creations) created.set(index, (created.get(index) ?? 0) + 1);
+function* listFates(trace: QueryableTrace, atNs: Nanoseconds): Generator<[ClientWrite['outcome'], Fate]> {
   const { fillsGaps, dropsTail } = findUnrecordedChanges(readRunOptions(trace.database));
-  const nodes = fillsGaps || dropsTail ? [] : getClusterStateAt(trace, atNs).nodes;
-  const indexes = new Map<OperationId, LogIndex[]>();
-  for (const creation of creations) {
-    const { operation, index } = creation;
-    if (created.get(index) === 1 && nodes.some((node) => hasCommitted(node, creation)))
-      fates.set(operation, 'committed');
-    else if (operation !== null) indexes.set(operation, [...(indexes.get(operation) ?? []), index]);
+  const hasLogs = trace.coverage.logs !== 'none';
+  const nodes = !hasLogs || fillsGaps || dropsTail ? [] : getClusterStateAt(trace, atNs).nodes;
+  const batch = new Map<OperationId, LogIndex[]>();
+  const writes = trace.statement(SELECT_WRITES).iterate({ fromNs: 0, toNs: atNs, atNs });
+  for (const { operation, outcome, entries: json } of writes as Iterable<CountedWrite>) {
+    const entries = JSON.parse(json) as Entry[];
+    if (!hasLogs) yield [outcome, 'unknown'];
+    else if (entries.some((entry) => nodes.some((node) => hasCommittedAlone(node, entry))))
+      yield [outcome, 'committed'];
+    else
+      batch.set(
+        operation,
+        entries.map(([index]) => index),
+      );
+    if (batch.size < BATCH_WRITES) continue;
+    yield* judgeBatch(trace, batch, atNs);
+    batch.clear();
   }
-  const ids = JSON.stringify(writes.map(({ operation }) => operation).filter((id) => !fates.has(id)));
-  const others = trace
-    .statement(`${SELECT_OPERATIONS} AND id IN (SELECT value FROM json_each(@ids))`)
-    .all({ atNs, ids }) as ClientWrite[];
-  for (const { write } of judgeAtIndexes(trace, others, indexes, atNs))
-    fates.set(write.operation, write.fate);
-  return fates;
+  yield* judgeBatch(trace, batch, atNs);
 }
 
-function hasCommitted(node: NodeState, { index, term }: Creation): boolean {
-  return index <= node.commit && (index <= node.compacted || findLogRangeAtIndex(node, index)?.term === term);
+function judgeBatch(
+  trace: QueryableTrace,
+  indexes: ReadonlyMap<OperationId, readonly LogIndex[]>,
+  atNs: Nanoseconds,
+): [ClientWrite['outcome'], Fate][] {
+  const writes = trace
+    .statement(`${SELECT_OPERATIONS} AND id IN (SELECT value FROM json_each(@ids))`)
+    .all({ atNs, ids: JSON.stringify([...indexes.keys()]) }) as ClientWrite[];
+  return judgeAtIndexes(trace, writes, indexes, atNs).map(({ write }) => [write.outcome, write.fate]);
+}
+
+function hasCommittedAlone(node: NodeState, [index, term, created]: Entry): boolean {
+  if (created > 1 || index > node.commit) return false;
+  return index <= node.compacted || findLogRangeAtIndex(node, index)?.term === term;
 }

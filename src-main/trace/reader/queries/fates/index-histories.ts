@@ -43,21 +43,25 @@ export function readIndexHistories(
   const roles = Object.values(unrecorded).includes(true)
     ? readEventsOfKinds(trace.database, new Set(['term', 'role']), 0, atNs + 1)
     : [];
-  const stored = [...nodes].flatMap((node) => {
-    // A node that fills gaps can commit an index without ever storing anything there.
+  const arrivals = new Map([...nodes].map((node) => [node, readArrivals(trace, node, all, atNs)]));
+  const firstNs = [...arrivals.values()].flat().reduce((ns, one) => Math.min(ns, one.atNs), atNs);
+  const stored = [...arrivals].flatMap(([node, own]) => {
     const loaded = starts
       .filter(({ source }) => source === node)
-      .map((start) => ({
-        first: start.applied + 1,
-        last: unrecorded.fillsGaps ? Infinity : start.lastIndex,
-        atNs: start.atNs,
-      }));
-    return readNodeEvents(
-      trace,
-      node,
-      selectArrivals([...loaded, ...readArrivals(trace, node, all, atNs)], wanted),
-      atNs,
-    );
+      .flatMap((start): Arrival[] => [
+        { first: start.applied + 1, last: start.lastIndex, atNs: start.atNs },
+        // A node that fills gaps can commit an index without ever storing anything there.
+        ...(unrecorded.fillsGaps
+          ? [
+              {
+                first: start.applied + 1,
+                last: Infinity,
+                atNs: findCommitBelow(trace, start, all[0] ?? 0, firstNs),
+              },
+            ]
+          : []),
+      ]);
+    return readNodeEvents(trace, node, selectArrivals([...loaded, ...own], wanted), atNs);
   });
   const tracker = new IndexTracker(all, {
     acceptQuorum: hasBallots(trace.protocol) ? readAcceptQuorum(trace, starts) : Infinity,
@@ -66,6 +70,23 @@ export function readIndexHistories(
     formatLabel: (data) => formatEntryData(data, 'label'),
   });
   return tracker.follow([...rare, ...roles, ...stored].sort(compareEvents));
+}
+
+/** Returns the last time up to `toNs` at which the process of `start` had not yet committed the index. */
+function findCommitBelow(
+  trace: QueryableTrace,
+  start: TraceEvent,
+  index: LogIndex,
+  toNs: Nanoseconds,
+): Nanoseconds {
+  const atNs = trace
+    .statement(
+      `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'commit' AND at_ns >= ? AND at_ns <= ?
+        AND source = ? AND incarnation = ? AND body ->> '$.to' < ? ORDER BY at_ns DESC LIMIT 1`,
+    )
+    .pluck()
+    .get(start.atNs, toNs, start.source, start.incarnation, index) as Nanoseconds | undefined;
+  return atNs ?? start.atNs;
 }
 
 function readRareEvents(
