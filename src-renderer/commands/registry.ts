@@ -2,6 +2,7 @@ import { computed, shallowReactive, shallowRef } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
+import { useViewStore } from '../stores/view.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
 import { hasIncidentalFocus } from './keep-focus.ts';
 import { isHandledByFocusedElement, isPasteForFocusedElement, toShortcutName } from './keys.ts';
@@ -21,6 +22,8 @@ export const COMMAND_GROUPS = [
 const NO_REPEAT_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults']);
 /** Groups whose commands start, change or export runs. A replay page does not register them. */
 const LAB_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Run', 'Cluster', 'Faults']);
+/** Groups whose shortcuts work only in the views of a run, where the user sees what they do. */
+const RUN_KEY_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults', 'Playback']);
 export type CommandGroup = (typeof COMMAND_GROUPS)[number];
 
 export interface CommandDefinition {
@@ -39,6 +42,8 @@ export interface CommandDefinition {
   when?: () => boolean | string;
   /** True if the command acts on the selected node. Its shortcut first selects a node that has the focus. */
   actsOnNode?: boolean;
+  /** Whether the shortcuts work only in the views of a run. By default, this depends on the command's group. */
+  keysNeedRun?: boolean;
   /** Whether a replay page leaves the command out. By default, this depends on the command's group. */
   needsLab?: boolean;
   /** A short label that lists the command in the run's "More" menu while it applies. */
@@ -189,6 +194,8 @@ export function findCommandByShortcut(key: string): string | undefined {
   let disabled: string | undefined;
   for (const definition of [...commands.values()].reverse()) {
     if (!keysOf(definition).includes(key)) continue;
+    if ((definition.keysNeedRun ?? RUN_KEY_GROUPS.has(definition.group)) && !useViewStore().needsRun)
+      continue;
     const state = getCommandAvailability(definition.id);
     if (state === true) return definition.id;
     if (state !== false) disabled ??= definition.id;

@@ -12,6 +12,7 @@ import {
 import { computed } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { formatShortcut } from '../commands/keys.ts';
+import { useMenuAction } from '../commands/menu-action.ts';
 import {
   getCommandAvailability,
   getCommandShortcut,
@@ -58,11 +59,7 @@ const sections = computed(() =>
     )
     .filter((items) => items.length > 0),
 );
-
-/** Keeps the closing menu from taking the focus from the name field. */
-function keepFocus(event: Event): void {
-  if (view.renaming) event.preventDefault();
-}
+const menu = useMenuAction();
 </script>
 
 <template>
@@ -80,7 +77,7 @@ function keepFocus(event: Event): void {
         align="end"
         :side-offset="4"
         :collision-padding="8"
-        @close-auto-focus="keepFocus"
+        @close-auto-focus="menu.onClosed"
       >
         <template v-for="(items, at) in sections" :key="at">
           <component
@@ -91,7 +88,7 @@ function keepFocus(event: Event): void {
             :model-value="item.isOn"
             :disabled="item.reason !== undefined"
             :title="item.reason"
-            @select="runCommand(item.id)"
+            @select="menu.choose(() => runCommand(item.id))"
           >
             <Check class="size-3.5 shrink-0" :class="!item.isOn && 'invisible'" aria-hidden="true" />
             <span class="flex-1">{{ item.label }}</span>

@@ -19,6 +19,7 @@ watch(
     if (!renaming) return;
     draft.value = title.value;
     await nextTick();
+    field.value?.focus();
     field.value?.select();
   },
 );

@@ -182,7 +182,8 @@ export function createAppCommands(): CommandDefinition[] {
       group: 'Run',
       keys: ['F2'],
       menu: 'Rename',
-      when: () => run.runId !== null,
+      // The field is in the run's header.
+      when: () => run.runId !== null && view.needsRun,
       run: () => {
         view.renaming = true;
       },
@@ -203,6 +204,7 @@ export function createAppCommands(): CommandDefinition[] {
       title: 'Stop the run',
       group: 'Run',
       keys: ['Shift+S'],
+      keysNeedRun: true,
       when: () => {
         if (!run.runId || !run.live) return false;
         if (connection.state === 'lost') return 'the connection to the lab is lost.';

@@ -8,7 +8,8 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
-import { onUnmounted, ref, watch } from 'vue';
+import { nextTick, onUnmounted, ref, useTemplateRef, watch } from 'vue';
+import { useMenuAction } from '../../commands/menu-action.ts';
 import { defineCommands, runCommand } from '../../commands/registry.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
@@ -24,6 +25,8 @@ const view = useViewStore();
 const hasTeacherTools = usePanel('teacher-tools');
 const isHandingIn = ref(false);
 const name = ref('');
+const nameField = useTemplateRef('nameField');
+const menu = useMenuAction();
 const documents = useDocumentsStore();
 const isSaving = ref(false);
 const hasTimer = ref(false);
@@ -51,7 +54,11 @@ const commands = [
     label: 'Hand in results',
     title: 'Hand in your results',
     isOn: () => isHandingIn.value,
-    run: () => (isHandingIn.value = !isHandingIn.value),
+    run: async () => {
+      isHandingIn.value = !isHandingIn.value;
+      await nextTick();
+      nameField.value?.focus();
+    },
   },
   {
     id: 'course.teacher-tools',
@@ -98,14 +105,14 @@ async function next(): Promise<void> {
           <ChevronDown class="size-3.5" aria-hidden="true" />
         </DropdownMenuTrigger>
         <DropdownMenuPortal>
-          <DropdownMenuContent class="menu" align="end" :side-offset="4">
+          <DropdownMenuContent class="menu" align="end" :side-offset="4" @close-auto-focus="menu.onClosed">
             <component
               :is="isOn ? DropdownMenuCheckboxItem : DropdownMenuItem"
               v-for="{ id, label, isOn } in commands"
               :key="id"
               class="menu-item !justify-start !gap-1.5 !pl-1"
               :model-value="isOn?.()"
-              @select="runCommand(id)"
+              @select="menu.choose(() => runCommand(id))"
             >
               <Check class="size-3.5" :class="!isOn?.() && 'invisible'" aria-hidden="true" />
               {{ label }}
@@ -122,6 +129,7 @@ async function next(): Promise<void> {
         >Seat <b class="mono text-t1" data-testid="seat">{{ course.course.seat }}</b></span
       >
       <input
+        ref="nameField"
         v-model.trim="name"
         class="field w-48"
         maxlength="80"

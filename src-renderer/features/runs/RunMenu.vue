@@ -8,28 +8,21 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
+import { useMenuAction } from '../../commands/menu-action.ts';
 import { useImportExportStore } from '../exchange/exchange-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 
 /** The menu of actions in a row of the run list. The parent component can add items through Vue slots. */
-const props = defineProps<{
+defineProps<{
   summary: RunSummary;
   align: 'start' | 'end';
   /** The accessible name of the menu button. */
   label: string;
-  /**
-   * True while the run is being renamed, so that closing the menu does not take the focus from the name
-   * field.
-   */
-  renaming: boolean;
 }>();
 const emit = defineEmits<{ rename: [] }>();
 const place = useLocationStore();
 const exchange = useImportExportStore();
-
-function keepFocus(event: Event): void {
-  if (props.renaming) event.preventDefault();
-}
+const menu = useMenuAction();
 </script>
 
 <template>
@@ -38,9 +31,13 @@ function keepFocus(event: Event): void {
       <Ellipsis class="size-4" aria-hidden="true" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="menu" :align="align" @close-auto-focus="keepFocus">
+      <DropdownMenuContent class="menu" :align="align" @close-auto-focus="menu.onClosed">
         <slot name="first" />
-        <DropdownMenuItem class="menu-item" :disabled="summary.status === 'refused'" @select="emit('rename')">
+        <DropdownMenuItem
+          class="menu-item"
+          :disabled="summary.status === 'refused'"
+          @select="menu.choose(() => emit('rename'))"
+        >
           Rename
         </DropdownMenuItem>
         <DropdownMenuItem

@@ -189,7 +189,6 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               :summary="summary"
               align="end"
               :label="`More actions for ${summary.title}`"
-              :renaming="renaming !== null"
               @rename="rename(summary)"
             >
               <template #first>

@@ -37,7 +37,11 @@ export function createPanelCommands(): CommandDefinition[] {
     menu,
     when,
     isOn: () => panels[name],
-    run: () => (panels[name] = !panels[name]),
+    run: () => {
+      panels[name] = !panels[name];
+      // A draft gives the console's field the focus.
+      if (name === 'console' && panels.console && control.ready === true) consoleStore.draft = 'any';
+    },
   });
   return [
     {

@@ -27,6 +27,7 @@ import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from
 import type { FakeLab } from '../fake-lab.ts';
 import { listFacts } from '../../../support/facts.ts';
 import { createFaultCommands } from '../../../../src-renderer/features/faults/fault-commands.ts';
+import { useViewStore } from '../../../../src-renderer/stores/view.ts';
 
 let lab: FakeLab;
 const disposers: (() => void)[] = [];
@@ -198,6 +199,7 @@ describe('the cluster commands', () => {
     await settle();
     disposers.push(defineCommands(createClusterCommands()));
     lab.on('execute', () => ({ text: 'done' }));
+    useViewStore().show('cluster');
   });
   const sent = (): unknown => lab.calls.findLast(({ method }) => method === 'execute')?.params;
 
@@ -209,6 +211,13 @@ describe('the cluster commands', () => {
     runCommand(findCommandByShortcut('K') ?? '');
     await settle();
     expect(sent()).toEqual({ runId: RUN, command: { kind: 'kill', node: 'n3' } });
+  });
+
+  it('have no keys on a page that does not show the run, but still run from the palette', () => {
+    useSelectionStore().select('node', 'n3');
+    useViewStore().show('home');
+    for (const key of ['3', 'K', 'P', 'H']) expect(findCommandByShortcut(key)).toBeUndefined();
+    expect(getCommandAvailability('cluster.kill')).toBe(true);
   });
 
   it('bind no number key beyond the number of nodes', () => {
@@ -251,6 +260,7 @@ describe('command search', () => {
 
 it('runs a rare fault by its shortcut, but shows only a shortcut that the user assigned', () => {
   disposers.push(defineCommands(createFaultCommands().map((command) => ({ ...command, when: () => true }))));
+  useViewStore().show('cluster');
   const id = findCommandByShortcut('Alt+Shift+J')!;
   expect(id).toContain('clock-step');
   expect(getCommandShortcut(id)).toBeUndefined();
