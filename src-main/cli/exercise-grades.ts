@@ -40,11 +40,16 @@ import { escapeToOneLine, print, printJson, printProgress, UsageError, printWarn
 import { withTraceReader } from './traces/trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 import type { UngradedTrace } from './json/exercise-json.ts';
+import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
+import { EARLIER_GRADES } from './earlier-outputs.ts';
 
 export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
   readonly csv?: string;
   readonly each?: 'exercise' | 'objective';
+  /** The exercise file, which the CSV must not replace. */
+  readonly exercise?: string;
+  readonly force?: true;
   readonly json?: true;
 }
 
@@ -56,8 +61,15 @@ interface Found extends GradedRun {
 export async function gradeFiles(
   given: readonly string[],
   known: readonly Exercise[],
-  { csv, each, json }: GradeOutputOptions,
+  { csv, each, exercise, force, json }: GradeOutputOptions,
 ): Promise<number> {
+  if (csv !== undefined && csv !== '-')
+    assertReplaceable({
+      file: csv,
+      inputs: [...given.flatMap(filesIn), exercise],
+      force,
+      earlier: EARLIER_GRADES,
+    });
   const traces: Found[] = [];
   const ungraded: UngradedTrace[] = [];
   const submitted: { readonly file: string; readonly student: StudentSubmission }[] = [];

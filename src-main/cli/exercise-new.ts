@@ -9,14 +9,15 @@ import { readScenario } from '../scenarios/scenario.ts';
 import { loadScenarioByName } from '../scenarios/user-scenarios.ts';
 import { pluralize } from '../text/words.ts';
 import { print, printJson, printWarning, UsageError } from './output.ts';
-import { rejectExistingOutput, writeOutput } from './traces/text-output.ts';
+import { writeOutput } from './traces/text-output.ts';
 import { withTraceReader } from './traces/trace-file.ts';
+import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
 
 export async function createExercise(
   file: string,
   { from, force, json }: { from: string; force?: true; json?: true },
 ): Promise<void> {
-  const assertUnused = (): void => (force ? undefined : rejectExistingOutput('exercise new', file));
+  const assertUnused = (): void => assertReplaceable({ file, inputs: [from], force });
   assertUnused();
   const draft = await plan(from)
     .then(rehearseDraft)

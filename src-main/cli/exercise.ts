@@ -41,6 +41,7 @@ import { formatTextTable } from './table.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import { parseEngineFlag } from './run/option-flag.ts';
 import { VERDICT_LABELS } from './verdict-colours.ts';
+import { assertTraceReplaceable } from './earlier-outputs.ts';
 
 interface EngineFlags {
   engine: string;
@@ -53,16 +54,14 @@ interface RunFlags extends EngineFlags {
   play: string;
   answer?: string;
   trace?: string;
+  force?: true;
 }
 
-export function gradeAttempts(
-  files: readonly string[],
-  { exercise: own, ...form }: GradeOutputOptions & { exercise?: string },
-): Promise<number> {
+export function gradeAttempts(files: readonly string[], form: GradeOutputOptions): Promise<number> {
   if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
   if (form.csv === '-' && form.json)
     throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
-  const { exercises } = own === undefined ? loadBuiltInCourse() : open(own);
+  const { exercises } = form.exercise === undefined ? loadBuiltInCourse() : open(form.exercise);
   const mine = listUserExercises().flatMap(({ exercise }) => exercise ?? []);
   return gradeFiles(files, [...exercises, ...mine], form);
 }
@@ -149,6 +148,7 @@ function withAnswers(exercise: Exercise, part: AttemptScript, given: string | un
 
 export async function runExercise(name: string, flags: RunFlags): Promise<number> {
   const exercise = openOne(name);
+  await assertTraceReplaceable(flags, [name]);
   const engine = parseEngineFlag(flags.engine);
   const part = withAnswers(exercise, partOf(exercise, flags.play, engine), flags.answer);
   const seed =

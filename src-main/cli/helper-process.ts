@@ -2,7 +2,7 @@
 import type { ImportExportTask } from '../trace-tasks/exchange-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import type { ImportExportProgress } from '../exchange/exchange-messages.ts';
-import { ExchangeError } from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { onInterrupt } from './interruptible.ts';
 import { UsageError, clearStatus, showStatus } from './output.ts';
 import { formatWholePercent } from '../text/amounts.ts';

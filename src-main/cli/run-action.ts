@@ -2,6 +2,7 @@
 import { tmpdir } from 'node:os';
 import { inspect } from 'node:util';
 import { getErrorMessage } from '../runtime/error-message.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import type { LabCommand } from './definitions/lab-command.ts';
@@ -45,7 +46,7 @@ function reportError(error: unknown, command: LabCommand): number {
   printDetail(inspect(error));
   // A run that had started has failed, like one that reaches its size limit.
   if (full !== undefined) return full.traceFile === undefined ? 2 : 1;
-  return error instanceof UsageError || error instanceof FileError || error instanceof TraceOpenError ? 2 : 1;
+  return [UsageError, FileError, TraceOpenError, ExchangeError].some((kind) => error instanceof kind) ? 2 : 1;
 }
 
 function listWrittenFolders(command: LabCommand): string[] {

@@ -14,13 +14,8 @@ import type { ExportWriter } from './trace-source.ts';
 import { formatSupportsProtocol, isCompressedTraceName } from '../formats/model/exchange-formats.ts';
 import type { TextFormat } from '../formats/model/exchange-formats.ts';
 import { writeJepsenHistory, writeJepsenLog } from './history/history-format.ts';
-import {
-  ExchangeError,
-  rejectExistingFile,
-  rejectSourceAsOutput,
-  writeExportAtomically,
-  writeStandardOutput,
-} from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
+import { writeExportAtomically, writeStandardOutput } from '../formats/files/output-file.ts';
 import type { ExportOutput } from '../formats/files/output-file.ts';
 import { writeNativeFormat } from './native/native-format.ts';
 import { NodeAliases } from './redaction/node-aliases.ts';
@@ -29,6 +24,7 @@ import type { ExportOptions, ExportOutcome, ImportExportProgress } from './excha
 import { TraceRedactor } from './redaction/redaction.ts';
 import { writeShiViz } from './shiviz/shiviz-format.ts';
 import { pickMissingEventsFlag } from '../trace/model/missing-events.ts';
+import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
 
 const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   ndjson: writeNativeFormat,
@@ -67,10 +63,8 @@ export function exportTrace(
     throw new ExchangeError(
       `${out} is the name of a compressed trace, but the format is ${format}. Choose another name, or the qlab format.`,
     );
-  if (out !== '-') {
-    rejectExistingFile(out, force);
-    rejectSourceAsOutput(out, traceFile);
-  }
+  const planned = { file: out, inputs: [traceFile], force };
+  if (out !== '-') assertReplaceable(planned);
   const trace = new TraceConnection(traceFile, { foreign });
   try {
     // Use one transaction, so that a trace that is still being recorded is exported as a consistent snapshot.
@@ -98,7 +92,7 @@ export function exportTrace(
         writer(from, output);
         return output;
       };
-      const output = out === '-' ? writeStandardOutput(work) : writeExportAtomically(out, part, force, work);
+      const output = out === '-' ? writeStandardOutput(work) : writeExportAtomically(planned, part, work);
       return { bytes: output.bytes, events: from.info.events, ...pickMissingEventsFlag(info) };
     })();
   } catch (error) {

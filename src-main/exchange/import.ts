@@ -13,7 +13,7 @@ import { resolveHistoryFiles } from '../formats/history/history-source.ts';
 import { containsHistory, isFolder } from '../formats/history/find-history.ts';
 import { recordImportedTrace } from '../formats/importing/import-job.ts';
 import type { ImportedRun, ImportJob } from '../formats/importing/import-job.ts';
-import { ExchangeError, rejectExistingFile } from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { importNativeFormat } from './native/native-import.ts';
 import type { ImportOptions, ImportOutcome, ImportExportProgress } from './exchange-messages.ts';
 
@@ -25,6 +25,7 @@ import type { InputFile } from '../formats/files/input-file.ts';
 import { selectInputs } from './select-inputs.ts';
 import { markMissingEvents } from '../trace/repair.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
+import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   ndjson: importNativeFormat,
@@ -48,7 +49,8 @@ export async function importTrace(
   progress: (at: ImportExportProgress) => void,
 ): Promise<ImportOutcome> {
   const { more = [], out, part, force } = options;
-  rejectExistingFile(out, force);
+  const planned = { file: out, inputs: [options, ...more].map(({ file }) => file), force };
+  assertReplaceable(planned);
   const isLogFolder =
     isFolder(options.file) && (options.format === 'server-logs' || !containsHistory(options.file));
   const history = isLogFolder ? undefined : resolveHistoryFiles(options.file);
@@ -105,7 +107,7 @@ export async function importTrace(
       markMissingEvents(part);
       notes.push(MISSING_EVENTS_NOTE);
     }
-    rejectExistingFile(out, force);
+    assertReplaceable(planned);
     moveIntoPlace(part, out);
     tryRemoveFolder(scratchFolder);
     const { header, status, groups } = run;

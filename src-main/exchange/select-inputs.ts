@@ -14,7 +14,7 @@ import type { ImportOptions } from './exchange-messages.ts';
 import type { ImportJob } from '../formats/importing/import-job.ts';
 import type { FoundFile } from '../formats/files/input-files.ts';
 import type { InputFile } from '../formats/files/input-file.ts';
-import { ExchangeError, UnrelatedFilesError } from '../formats/files/output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from '../formats/files/exchange-error.ts';
 import { containsServerLog, SERVER_LOGS } from '../server-logs/reading/detect-logs.ts';
 
 interface SelectedInputs {

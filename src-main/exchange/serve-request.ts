@@ -4,7 +4,7 @@ import { explainFullDisk } from '../runtime/full-disk.ts';
 import { handleSingleRequest } from '../runtime/forked.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import type { ImportExportProgress, MessageFromImportExport } from './exchange-messages.ts';
-import { ExchangeError, UnrelatedFilesError } from '../formats/files/output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from '../formats/files/exchange-error.ts';
 
 const PROGRESS_MS = 100;
 

@@ -4,7 +4,7 @@ import { IMPORT_FORMATS, isHistoryFormat, NATIVE_FORMAT } from './model/exchange
 import type { HistoryFormat, ImportFormat } from './model/exchange-formats.ts';
 import { isJepsenLogLine } from './history/history-log.ts';
 import { readLines } from './files/lines.ts';
-import { ExchangeError } from './files/output-file.ts';
+import { ExchangeError } from './files/exchange-error.ts';
 
 interface FormatSignature {
   readonly format: ImportFormat;

@@ -8,7 +8,7 @@ import { summarizeRun } from '../api/run-summary.ts';
 import type { TraceCheckResult } from '../checks/model/verdict.ts';
 import { isSourceCheckout } from '../runtime/command-text.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
-import { ExchangeError } from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { escapeMarkup } from '../text/escape-markup.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import { loadReplayHelp } from './replay-help.ts';

@@ -27,13 +27,8 @@ import type {
   ReportOutcome,
   ReportRequest,
 } from '../exchange/exchange-messages.ts';
-import {
-  ExchangeError,
-  rejectExistingFile,
-  rejectSourceAsOutput,
-  writeExportAtomically,
-  writeStandardOutput,
-} from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
+import { writeExportAtomically, writeStandardOutput } from '../formats/files/output-file.ts';
 import type { ExportOutput } from '../formats/files/output-file.ts';
 import { getImportScratchFolder } from '../formats/files/partial-output.ts';
 import { copyTrace } from '../exchange/qlab/trace-copy.ts';
@@ -55,6 +50,7 @@ import {
   toNodeIds,
   withDisplayNames,
 } from '../trace/model/display-names.ts';
+import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
 
 type Progress = (at: ImportExportProgress) => void;
 
@@ -69,10 +65,8 @@ const PAGE_BYTES_PER_EVENT_MIN = 20;
  */
 export async function writeReport(request: ReportRequest, progress: Progress): Promise<ReportOutcome> {
   const { traceFile, out, part, force } = request;
-  if (out !== null && out !== '-') {
-    rejectExistingFile(out, force);
-    rejectSourceAsOutput(out, traceFile);
-  }
+  const planned = { inputs: [traceFile], force };
+  if (out !== null && out !== '-') assertReplaceable({ ...planned, file: out });
   // The supervisor removes this folder if the process is killed.
   const folder = getImportScratchFolder(part);
   try {
@@ -84,7 +78,9 @@ export async function writeReport(request: ReportRequest, progress: Progress): P
     };
     if (out === null) return { ...outcome, bytes: 0 };
     const { bytes } =
-      out === '-' ? writeStandardOutput(write) : writeExportAtomically(out, part, force, write);
+      out === '-'
+        ? writeStandardOutput(write)
+        : writeExportAtomically({ ...planned, file: out }, part, write);
     return { ...outcome, bytes };
   } finally {
     tryRemoveFolder(folder);

@@ -1,22 +1,24 @@
+import { randomUUID } from 'node:crypto';
 import { chmodSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { renamePath, tryRemoveFile } from './busy-files.ts';
+import { trySyncFolder } from './sync-folder.ts';
 
 /**
- * Atomically replaces a small file, so that readers see either the old or the new text. If the write fails,
- * it throws and leaves no temporary file.
+ * Atomically replaces a small file, so that readers see either the old or the new content, even after a power
+ * loss. If the write fails, it throws and leaves no temporary file.
  *
  * @param mode By default, the mode of the file that is replaced.
  */
 export function writeFileAtomically(
   file: string,
-  text: string,
+  content: string | Uint8Array,
   mode = statSync(file, { throwIfNoEntry: false })?.mode,
 ): void {
-  const fresh = `${file}.${process.pid}`;
+  const fresh = `${file}.${randomUUID().slice(0, 8)}.new`;
   mkdirSync(path.dirname(file), { recursive: true });
   try {
-    writeFileSync(fresh, text, { mode });
+    writeFileSync(fresh, content, { mode, flush: true });
     if (mode !== undefined) restoreMode(fresh, mode);
     renamePath(fresh, file);
   } catch (error) {
@@ -25,6 +27,7 @@ export function writeFileAtomically(
     (error as NodeJS.ErrnoException).path ??= file;
     throw error;
   }
+  trySyncFolder(path.dirname(file));
 }
 
 /** Adds the permissions that the umask removed when the file was created. */

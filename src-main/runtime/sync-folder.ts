@@ -13,3 +13,12 @@ export function syncFolder(folder: string): void {
     closeSync(fd);
   }
 }
+
+/** For a file that is already saved. A network folder, or one that the user may only write to, cannot be synced. */
+export function trySyncFolder(folder: string): void {
+  try {
+    syncFolder(folder);
+  } catch {
+    // After a power loss, the file has either its old or its new content.
+  }
+}

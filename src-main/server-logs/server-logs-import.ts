@@ -7,7 +7,7 @@ import { v7 as uuid } from 'uuid';
 import type { EventId, EventPayload, EventProvenance, MemberLog } from '../trace/model/events.ts';
 import { createImportedHeader } from '../formats/importing/imported-header.ts';
 import type { ImportedRun, ImportJob } from '../formats/importing/import-job.ts';
-import { ExchangeError } from '../formats/files/output-file.ts';
+import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { SourceClock } from '../formats/importing/source-clock.ts';
 import { getLoggedRange, scanClusterLogs, type ClusterLogSummary } from './servers/cluster-survey.ts';
 import { getLogDetail, mayBeFiltered } from './servers/servers.ts';

@@ -4,7 +4,7 @@
  */
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { ExchangeError, UnrelatedFilesError } from '../formats/files/output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from '../formats/files/exchange-error.ts';
 import { registerFilesForCleanup, getTemporaryPath } from '../runtime/scratch.ts';
 import type {
   ExportOptions,

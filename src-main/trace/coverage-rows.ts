@@ -5,6 +5,8 @@
 import { COVERAGE_ASPECTS, readCoverage, type Coverage } from './model/coverage/coverage.ts';
 import { parseStoredJson } from './stored-json.ts';
 import type { SqliteDatabase } from './sqlite.ts';
+import { getImportFormat } from './model/coverage/imported.ts';
+import { readRunOptions } from './run-row.ts';
 
 /** The row with this `aspect` holds a JSON object instead of an extent. */
 const EXCLUDED_RULES = 'excludedRules';
@@ -40,4 +42,19 @@ export function markElectionsOutdated(database: SqliteDatabase): void {
 
 export function hasOutdatedElections(database: SqliteDatabase): boolean {
   return database.prepare("SELECT 1 FROM coverage WHERE aspect = 'elections'").get() !== undefined;
+}
+
+/** Records that an import made the trace. The lab's own export brings the options of its run, which do not say so. */
+export function markImported(database: SqliteDatabase): void {
+  database.exec("INSERT INTO coverage (aspect, extent) VALUES ('origin', 'import')");
+}
+
+/** Works on a trace of any version. */
+export function isImportedTrace(database: SqliteDatabase): boolean {
+  if (getImportFormat(readRunOptions(database)) !== undefined) return true;
+  const has = (sql: string): boolean => database.prepare(sql).get() !== undefined;
+  return (
+    has("SELECT 1 FROM sqlite_schema WHERE name = 'coverage'") &&
+    has("SELECT 1 FROM coverage WHERE aspect = 'origin'")
+  );
 }

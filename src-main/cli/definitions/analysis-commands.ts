@@ -14,6 +14,7 @@ import {
   createModelOption,
   INITIAL_VALUE_OPTION,
   TRACE_HELP,
+  PROTECTED_IN_FOLDER,
 } from './shared-flags.ts';
 import { addTraceCommand } from './trace-commands.ts';
 
@@ -43,7 +44,7 @@ function addDiagnoseCommand(program: LabCommand): void {
     .option('--steps', 'also print a short guide to the repair, with commands that only read')
     .option('--scenario <file>', 'also write a scenario that reproduces the worst incident in the lab')
     .option('--incident <n>', 'for --scenario: reproduce the incident with this number instead')
-    .option('--force', 'for --scenario: overwrite the file if it exists')
+    .force('the file of --scenario if it exists')
     .option('--json', 'print the diagnosis, with the log lines of its evidence, as one JSON object')
     .examples(
       `diagnose ${SAMPLE_LOGS}`,
@@ -79,7 +80,8 @@ function addWhatIfCommand(program: LabCommand): void {
       "run on real processes: an installed etcd, consul or nomad, or lab for the lab's nodes",
     )
     .option('--trials <count>', `the runs of each setting (default: ${simulation}, or ${real} with --system)`)
-    .option('--out <folder>', 'save the experiment, its trials and the answer');
+    .option('--out <folder>', 'save the experiment, its trials and the answer')
+    .force(PROTECTED_IN_FOLDER);
   addInputOptions(command)
     .details('the ranges, the assumptions and the error of the model')
     .option('--json', 'print the answer as one JSON object')
@@ -106,7 +108,7 @@ function addReportCommand(program: LabCommand): void {
     .option('--redact', 'leave out keys, values, hosts, notes and log lines')
     .option('--from <time>', `for replay: keep details only from this time: ${TIME_FLAG_FORMS}`)
     .option('--to <time>', 'for replay: keep details only up to this time')
-    .option('--force', 'overwrite the output file if it exists')
+    .force()
     .option('--json', 'print the summary and the incidents as one JSON object')
     .examples('report run.qlab --out report.html', 'report run.qlab --format replay --out replay.html')
     .manual('sharing')

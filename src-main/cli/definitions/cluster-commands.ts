@@ -6,6 +6,8 @@ import {
   addProgramFlags,
   addProgramOptions,
   addProtocolOptionFlag,
+  PROTECTED_IN_FOLDER,
+  PROTECTED_TRACE,
   SYSTEM_HELP,
   TRACE_HELP,
 } from './shared-flags.ts';
@@ -47,6 +49,7 @@ function addRunCommand(program: LabCommand): void {
       'stop the run after this long, such as 20s or 10m; a soak test repeats its steps until then',
     )
     .option('--trace <file>', 'write the trace to this file instead of the data folder')
+    .force(PROTECTED_TRACE)
     .option('--keep-disks <folder>', "keep the nodes' databases in this folder")
     .option(
       '--trace-size-max <size>',
@@ -124,10 +127,8 @@ function addForkCommand(program: LabCommand): void {
       '--scenario <file>',
       'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
     )
-    .option(
-      '--trace <file>',
-      'write the new trace to this file instead of the data folder; an existing file is replaced, unless it is the original trace',
-    )
+    .option('--trace <file>', 'write the new trace to this file instead of the data folder')
+    .force(PROTECTED_TRACE)
     .option('--seed <n>', 'a new seed for all random choices after the fork point')
     .option(
       '--for <duration>',
@@ -153,6 +154,7 @@ function addSimulateCommand(program: LabCommand): void {
     .option('--bug <id>', 'plant this bug and stop at the first schedule that exposes it')
     .option('--workers <n>', 'number of threads that run schedules (default: one per core)')
     .option('--out <folder>', 'write the traces of violations to this folder (default: the data folder)')
+    .force(PROTECTED_IN_FOLDER)
     .option('--replay <file>', 'run only the schedule in this file; - for standard input')
     .json()
     .examples('simulate --schedules 200', 'simulate --nodes 5 --option preVote=true')

@@ -44,6 +44,11 @@ export class LabCommand extends Command {
     return this.option('--json', 'print the result as one JSON object');
   }
 
+  /** Adds `--force`. `what` names the existing files that the command replaces only with this flag. */
+  force(what = 'the output file if it exists'): this {
+    return this.option('--force', `overwrite ${what}`);
+  }
+
   /** Adds `--details`. `what` names the parts of the result that only this flag prints. */
   details(what: string): this {
     return this.option('--details', `also print ${what}`);

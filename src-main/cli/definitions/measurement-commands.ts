@@ -4,7 +4,7 @@ import { PLAN_SYSTEMS } from '../../experiments/model/plan-request.ts';
 import { formatList } from '../../text/words.ts';
 import { PLAN_TRIALS, PROTOCOL_IDS, BENCHMARKS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
-import { collect, SYSTEM_HELP } from './shared-flags.ts';
+import { collect, PROTECTED_IN_FOLDER, PROTECTED_TRACE, SYSTEM_HELP } from './shared-flags.ts';
 
 export function addMeasurementCommands(program: LabCommand): void {
   program.commandsGroup('Measure:');
@@ -52,6 +52,7 @@ function addExperimentCommand(program: LabCommand): void {
       '--out <folder>',
       'write results and traces to this folder, and resume an interrupted experiment from it (default: the data folder)',
     )
+    .force('files that are in the way of the figure, its data or the traces')
     .option('--workers <n>', 'number of threads that run simulated trials (default: one per core)')
     .option('--shard <i/n>', 'run only part I of N, such as 3/8, and write it to the folder given by --out')
     .option('--submit <scheduler>', 'submit the missing shards and a merge job to a scheduler: slurm')
@@ -125,6 +126,7 @@ function addPlanCommand(program: LabCommand): void {
     .option('--stall <duration>', "show whether one stall of the leader's disk causes an election")
     .option('--trials <count>', 'the simulated crashes for each row', String(PLAN_TRIALS))
     .option('--out <folder>', 'save the experiments behind the plan, to run them on a real system')
+    .force(PROTECTED_IN_FOLDER)
     .details('the cluster sizes, the assumptions and each comparison with a real system')
     .option('--json', 'print the plan as JSON')
     .examples('plan --zones a=1,b=1,c=1 --rtt 2ms', 'plan --system consul --zones a=2,b=2,c=1 --rtt 40ms')
@@ -176,6 +178,7 @@ function addBenchCommand(program: LabCommand): void {
     .option('--seed <n>', 'trace: seed of the simulated run', '7')
     .option('--trials <n>', 'split-votes: number of elections to simulate for each cluster', '100000')
     .option('--trace <file>', 'trace: save the trace to this file')
+    .force(PROTECTED_TRACE)
     .formerFlag('--keep <file>', '--trace')
     .json()
     .examples('bench throughput --clients 1,64', 'bench trace --events 100000 --trace bench.qlab')

@@ -6,6 +6,9 @@ import type { LabCommand } from './lab-command.ts';
 
 export const SYSTEM_HELP = `the software to run: lab for the lab's own nodes, or an installed ${formatList(SERVER_SYSTEM_IDS, 'or')}`;
 export const TRACE_HELP = 'a trace file; - for standard input';
+export const PROTECTED_TRACE = 'the file of --trace even if it has notes, was imported or is not a trace';
+export const PROTECTED_IN_FOLDER =
+  'files in the folder of --out that are not from an earlier run of the same command';
 
 /** Collects the values of a flag that may be repeated. */
 export function collect(value: string, earlier: readonly string[] = []): string[] {

@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import { LANGUAGES } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
 import { SCENARIO_FLAGS, TEST_DEFAULTS, type TestScenarioFlags } from './maelstrom-flags.ts';
-import { addProgramFlags } from './shared-flags.ts';
+import { addProgramFlags, PROTECTED_TRACE } from './shared-flags.ts';
 
 export function addTeachingCommands(program: LabCommand): void {
   program.commandsGroup('Learn and teach:');
@@ -29,7 +29,7 @@ function addExerciseCommand(program: LabCommand): void {
     .summary('Draft an exercise from a trace or a scenario')
     .argument('<file>', 'the exercise file to create')
     .requiredOption('--from <trace>', 'a trace, a scenario file, or the name of a scenario')
-    .option('--force', 'overwrite the file if it exists')
+    .force()
     .json()
     .examples('exercise new --from leader-crash failover.yaml')
     .manual('writing-exercises')
@@ -50,6 +50,7 @@ function addExerciseCommand(program: LabCommand): void {
     .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
     .option('--seed <n>', 'seed for all random choices')
     .option('--trace <file>', 'write the trace to this file instead of the data folder')
+    .force(PROTECTED_TRACE)
     .json()
     .examples('exercise run split-vote --engine simulation')
     .loads(async () => (await import('../exercise.ts')).runExercise);
@@ -60,6 +61,7 @@ function addExerciseCommand(program: LabCommand): void {
     .argument('<files...>', 'traces, results files, or folders that contain them')
     .option('--exercise <file>', 'grade attempts against your own exercise or pack file')
     .option('--csv <file>', 'write a CSV table to this file; - for standard output')
+    .force('the file of --csv even if it is not a CSV file')
     .addOption(
       new Option('--each <what>', 'write one CSV row per exercise or per objective').choices([
         'exercise',
@@ -91,6 +93,7 @@ function addStarterCommand(program: LabCommand): void {
     .summary('Write a minimal program from which to begin your own Raft')
     .argument('<language>', LANGUAGES.join(' or '))
     .argument('[file]', 'the file to create (default: raft.py or raft.mjs)')
+    .force()
     .json()
     .examples('starter python', 'starter javascript my-raft.mjs')
     .manual('own-programs')
@@ -125,6 +128,7 @@ function addTestCommand(program: LabCommand): void {
     .option('--test-count <n>', 'repeat the test or each stage this many times, up to the first failure', '1')
     .option('--seed <n>', 'seed for the faults and the operations')
     .option('--trace <file>', 'write the trace of the last run to this file instead of the data folder')
+    .force(PROTECTED_TRACE)
     .option('--log-stderr', "after each run, print the nodes' standard error")
     .option('--log-net-send', 'after each run, print the messages that nodes sent to each other')
     .option('--log-net-recv', 'after each run, print the deliveries of those messages')

@@ -55,7 +55,7 @@ function addYamlCommand(trace: LabCommand, name: string): LabCommand {
     .command(name)
     .argument('<file>', TRACE_HELP)
     .requiredOption('--out <file>', 'output file; - for standard output')
-    .option('--force', 'overwrite the output file if it exists')
+    .force()
     .examples(`trace ${name} run.qlab --out ${name}.yaml`);
 }
 
@@ -67,8 +67,7 @@ function addQueryCommand(trace: LabCommand): void {
     .argument('<sql>', 'the query')
     .option(
       '--limit <n>',
-      `print at most this many rows, up to ${QUERY_ROWS_MAX}`,
-      String(SQL_LIMITS.rowsMax),
+      `print at most this many rows, up to ${QUERY_ROWS_MAX} (default: ${SQL_LIMITS.rowsMax}, or all rows with --format csv)`,
     )
     .option('--timeout <duration>', 'stop the query after this long, up to 1h', `${SQL_LIMITS.msMax / 1000}s`)
     .addOption(
@@ -96,7 +95,7 @@ function addExportCommand(trace: LabCommand): void {
     )
     .option('--table <table>', 'the table to export with --format csv', 'event')
     .option('--redact', 'remove or hash keys, values, errors, notes, log lines and host names')
-    .option('--force', 'overwrite the output file if it exists')
+    .force()
     .json()
     .examples(
       'trace export run.qlab --redact --out shared.qlab.gz',
@@ -117,7 +116,7 @@ function addImportCommand(trace: LabCommand): void {
     .argument('[more...]', 'more server logs of the same cluster, or its client history')
     .requiredOption('--out <file>', 'the trace file to create');
   addInputOptions(command)
-    .option('--force', 'overwrite the output file if it exists')
+    .force()
     .json()
     .examples('trace import logs/ --out incident.qlab')
     .manual('sharing')

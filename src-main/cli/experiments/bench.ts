@@ -24,6 +24,9 @@ import { print, printJson, printProgress, UsageError, parseIntegerFlag, printWar
 import { formatTextTable } from '../table.ts';
 import { BENCHMARKS } from '../definitions/constants.ts';
 import { suggestName } from '../../text/nearest-name.ts';
+import { validateTracePath } from '../../lab/runs/run-location.ts';
+import { removeTrace } from '../../trace/side-files.ts';
+import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -37,6 +40,7 @@ interface BenchFlags {
   seed: string;
   trials: string;
   trace?: string;
+  force?: boolean;
   json?: boolean;
 }
 
@@ -97,12 +101,15 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
   }
 }
 
-async function runTraceBench({ events, seed, trace, json }: BenchFlags): Promise<number> {
+async function runTraceBench(flags: BenchFlags): Promise<number> {
+  const { events, seed, trace, json } = flags;
+  await assertTraceReplaceable(flags, []);
   const count = parseIntegerFlag('--events', events, EVENTS_MIN, EVENTS_MAX);
   const { folder, remove } = makeFolder();
   try {
-    const file = trace === undefined ? path.join(folder, 'bench.qlab') : path.resolve(trace);
+    const file = trace === undefined ? path.join(folder, 'bench.qlab') : validateTracePath(trace);
     const plan = { events: count, seed: parseIntegerFlag('--seed', seed, 0, 2 ** 48), folder, file };
+    removeTrace(file);
     const result = await benchmarkTrace(plan, printProgress);
     if (json) printJson<'bench trace'>(result);
     else print(describeTrace(result));

@@ -1,5 +1,4 @@
 /** The `--figure` options of `quorum-lab experiment`, which write a figure and its data. */
-import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import {
   COLUMN_WIDTHS,
@@ -31,10 +30,13 @@ import {
 } from '../../experiments/model/figure-choice.ts';
 import { computeExperimentResults, type ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
-import { saveFigureChoice } from '../../experiments/results/stored-figure-choice.ts';
+import { getFigureChoicePath, saveFigureChoice } from '../../experiments/results/stored-figure-choice.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { parseChoiceFlag, printProgress, printWarning, UsageError } from '../output.ts';
 import { explainFullDisk } from '../../runtime/full-disk.ts';
+import { assertReplaceable, type EarlierOutput } from '../../formats/files/assert-replaceable.ts';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { EARLIER_FIGURE, EARLIER_FIGURE_CHOICE } from '../earlier-outputs.ts';
 
 export interface FigureFlags {
   figure?: string;
@@ -47,12 +49,14 @@ export interface FigureFlags {
   figureStatistic?: string;
   figureXScale?: string;
   figureYScale?: string;
+  force?: boolean;
 }
 
 export const FIGURE_FLAGS = ['figure'] as const;
 
 export interface FigureRequest {
   readonly file: string;
+  readonly force: boolean | undefined;
   readonly layout: FigureLayout;
   /** Applies to this figure only, so that a script can draw several measures in any order. */
   readonly measure: string | undefined;
@@ -67,7 +71,11 @@ export interface FigureRequest {
 type FigureOutline = Pick<ExperimentOutline, 'measures' | 'quantiles' | 'points' | 'chosen'>;
 
 /** Validates the flags, so that a mistake is reported before the trials run. Undefined without `--figure`. */
-export function parseFigureFlags(flags: FigureFlags, experiment: FigureOutline): FigureRequest | undefined {
+export function parseFigureFlags(
+  flags: FigureFlags,
+  experiment: FigureOutline,
+  inputs: readonly string[],
+): FigureRequest | undefined {
   const { measures } = experiment;
   const { figure, figureColumns, figureStyle, figureMeasure, figureTitle: title } = flags;
   if (figure === undefined) {
@@ -82,14 +90,32 @@ export function parseFigureFlags(flags: FigureFlags, experiment: FigureOutline):
   const style = parseChoiceFlag('--figure-style', FIGURE_STYLES, figureStyle ?? 'dashes');
   const measure =
     figureMeasure === undefined ? undefined : parseChoiceFlag('--figure-measure', measures, figureMeasure);
+  const { force } = flags;
+  const file = path.resolve(figure);
+  assertReplaceable({ file, inputs, force, earlier: EARLIER_FIGURE });
+  // The data may turn out to be that of the same figure in the other format.
+  const formats = [file, ...['svg', 'pdf'].map((extension) => replaceExtension(file, extension))];
+  assertReplaceable({ file: replaceExtension(file, 'csv'), inputs, force, earlier: isDataOf(formats) });
   return {
-    file: path.resolve(figure),
+    file,
+    force,
     layout: { width: COLUMN_WIDTHS[columns], style },
     measure,
     title,
     change: parseChange(flags, experiment),
     xScale: parseScale('--figure-x-scale', flags.figureXScale),
   };
+}
+
+function replaceExtension(file: string, extension: string): string {
+  return file.replace(/\w+$/, extension);
+}
+
+function isDataOf(figures: readonly string[]): EarlierOutput {
+  return () =>
+    figures.some((figure) => EARLIER_FIGURE(figure) === undefined)
+      ? undefined
+      : 'exists, and is not the data of this figure';
 }
 
 function parseScale(flag: string, given: string | undefined): FigureRequest['xScale'] {
@@ -149,7 +175,7 @@ function parseChange(
 
 /** Draws the selected grid points, and saves what the flags chose with the results. */
 export function writeFigure(
-  { file, layout, measure: asked, title, change, xScale }: FigureRequest,
+  { file, force, layout, measure: asked, title, change, xScale }: FigureRequest,
   saved: ExperimentResultsDatabase,
   scope: ReportScope,
 ): void {
@@ -176,12 +202,13 @@ export function writeFigure(
     throw new UsageError(
       `--figure-statistic share does not apply to ${measure}. Choose another measure with --figure-measure (the results are in ${saved.file}).`,
     );
-  const dataFile = file.replace(/\.\w+$/, '.csv');
+  const dataFile = replaceExtension(file, 'csv');
+  const data = renderFigureCsv(figure);
+  assertReplaceable({ file: dataFile, force, text: data, earlier: isDataOf([file]) });
   const render = /\.pdf$/i.test(file) ? renderFigurePdf : renderFigureSvg;
   try {
-    mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(file, render(drawFigure(figure, layout)));
-    writeFileSync(dataFile, renderFigureCsv(figure));
+    writeFileAtomically(file, render(drawFigure(figure, layout)));
+    writeFileAtomically(dataFile, data);
   } catch (cause) {
     throw (
       explainFullDisk(cause, [file]) ??
@@ -199,8 +226,10 @@ export function writeFigure(
     );
   }
   if (choice[xField] === 'log' && figure.scales?.x !== 'log') printWarning(LOG_SCALE_REFUSAL);
+  if ((change.chart ?? xScale) === undefined) return;
   try {
-    if (change.chart ?? xScale) saveFigureChoice(saved.file, choice);
+    assertReplaceable({ file: getFigureChoicePath(saved.file), force, earlier: EARLIER_FIGURE_CHOICE });
+    saveFigureChoice(saved.file, choice);
   } catch (error) {
     printWarning((error as Error).message);
   }

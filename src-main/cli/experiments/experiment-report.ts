@@ -45,7 +45,7 @@ export function parseReportFlags(
   return {
     against,
     showsDetails: flags.details === true,
-    figure: parseFigureFlags(flags, experiment),
+    figure: parseFigureFlags(flags, experiment, source ? [source.file] : []),
     hasOutFolder: flags.out !== undefined,
     selection: source && listSelectionArguments(source, flags),
     isJson: flags.json === true,

@@ -1,5 +1,5 @@
 /** `quorum-lab experiment FILE|NAME`: runs a scenario many times and prints statistics. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
@@ -45,6 +45,9 @@ import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
 import { getMinSampleSize } from '../../experiments/statistics/quantiles.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { EARLIER_TRACE } from '../earlier-trace.ts';
+import { parseTrialTracePath } from '../../experiments/trials/trial.ts';
 
 export async function runExperimentCommand(
   name: string,
@@ -156,6 +159,7 @@ async function run(
     printWarning(
       `Starting a new run. The interrupted experiment cannot be resumed, because ${leftBehind.change}. Its results remain in ${leftBehind.folder}.`,
     );
+  assertNoOtherTraces(folder, flags);
   const results = ResultsFile.open(getResultsFilePath(folder), asked, {
     text,
     ...describeEnvironment(),
@@ -195,6 +199,7 @@ async function merge(
   const found = findShards(folders.map((one) => path.resolve(one)));
   for (const one of found.empty) printNotice(`There are no results in ${one}.`);
   if (reportMissingShards(found, flags)) return 1;
+  assertNoOtherTraces(folder, flags);
   const { experiment: asked, results } = openMergedResults(found, folder);
   try {
     const request = parseReportFlags(asked, flags);
@@ -205,6 +210,15 @@ async function merge(
   } finally {
     results.close();
   }
+}
+
+/** In a folder without results, the files with the names of trials are not from this experiment. */
+function assertNoOtherTraces(folder: string, { force }: ExperimentFlags): void {
+  const traces = path.join(folder, 'traces');
+  if (existsSync(getResultsFilePath(folder)) || !existsSync(traces + path.sep)) return;
+  for (const name of readdirSync(traces))
+    if (parseTrialTracePath(name) !== undefined)
+      assertReplaceable({ file: path.join(traces, name), force, earlier: EARLIER_TRACE });
 }
 
 function readThreads({ workers }: ExperimentFlags): number {

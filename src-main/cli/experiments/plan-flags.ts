@@ -27,6 +27,7 @@ export interface PlanFlags {
   stall?: string;
   trials: string;
   out?: string;
+  force?: boolean;
   details?: boolean;
   json?: boolean;
 }

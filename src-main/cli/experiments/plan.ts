@@ -1,5 +1,4 @@
 /** `quorum-lab plan`: recommends timers and a cluster size for an operator's zones and disk. */
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Plan } from '../../experiments/model/plan.ts';
@@ -7,7 +6,6 @@ import { TRIALS_MAX } from '../../experiments/model/results.ts';
 import { computePlan } from '../../experiments/plan/compute-plan.ts';
 import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import {
   type Printout,
@@ -20,6 +18,8 @@ import {
 import { formatPlan } from './format-plan.ts';
 import { FLAG_NAMES, readPlanRequest, type PlanFlags, SCRAPE_LIMIT } from './plan-flags.ts';
 import { withPipedInputs } from '../traces/piped-inputs.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { writeOutput } from '../traces/text-output.ts';
 
 /** Returns the exit code: 1 if no setting can be recommended or the user interrupts, and otherwise 0. */
 export async function runPlanCommand(flags: PlanFlags): Promise<number> {
@@ -41,7 +41,7 @@ export async function runPlanCommand(flags: PlanFlags): Promise<number> {
     printNotice('Interrupted.');
     return 1;
   }
-  const files = flags.out === undefined ? [] : saveExperiments(plan, flags.out);
+  const files = flags.out === undefined ? [] : saveExperiments(plan, flags.out, flags);
   if (flags.json) {
     const { experiments: _, ...answer } = plan;
     printJson<'plan'>({ ...answer, files });
@@ -49,21 +49,11 @@ export async function runPlanCommand(flags: PlanFlags): Promise<number> {
   return plan.recommendation.row === null ? 1 : 0;
 }
 
-function saveExperiments({ experiments }: Plan, folder: string): string[] {
-  try {
-    mkdirSync(folder, { recursive: true });
-    return experiments.map(({ file, text }) => {
-      writeFileSync(path.join(folder, file), text);
-      return path.resolve(folder, file);
-    });
-  } catch (error) {
-    throw new UsageError(
-      `--out: cannot save the experiments in ${folder} (${getErrorMessage(error)}). Choose another folder.`,
-      {
-        cause: error,
-      },
-    );
-  }
+function saveExperiments({ experiments }: Plan, folder: string, { fsync = [], force }: PlanFlags): string[] {
+  const outputs = experiments.map(({ file, text }) => ({ file: path.resolve(folder, file), text }));
+  for (const output of outputs) assertReplaceable({ ...output, inputs: fsync, force });
+  for (const { file, text } of outputs) writeOutput('--out', file, text);
+  return outputs.map(({ file }) => file);
 }
 
 function addSavedFiles({ text, hints }: Printout, { modelError }: Plan, files: readonly string[]): Printout {

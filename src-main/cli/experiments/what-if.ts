@@ -4,7 +4,7 @@ import path from 'node:path';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
 import { describeCorrections } from '../../experiments/model/result-changes.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
-import { writeAnswer } from '../../experiments/what-if/answer-folder.ts';
+import { ANSWER_FILE, writeAnswer } from '../../experiments/what-if/answer-folder.ts';
 import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
 import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
@@ -30,6 +30,8 @@ import { parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
 import type { InputFlags } from '../traces/import-files.ts';
 import { formatWhatIf } from './format-what-if.ts';
 import { modelInputs } from './what-if-inputs.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { EARLIER_ANSWER } from '../earlier-outputs.ts';
 
 interface WhatIfFlags extends InputFlags {
   incident?: string;
@@ -42,6 +44,7 @@ interface WhatIfFlags extends InputFlags {
   system?: string;
   trials?: string;
   out?: string;
+  force?: boolean;
   details?: boolean;
   json?: boolean;
 }
@@ -70,9 +73,11 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
   const scratch = createScratchFolder('what-if');
   try {
     const folder = flags.out === undefined ? scratch.folder : createFolder(flags.out);
+    const protection = { inputs, force: flags.force };
+    assertReplaceable({ ...protection, file: path.join(folder, ANSWER_FILE), earlier: EARLIER_ANSWER });
     const request = { model, change: flags.fix ? ('fix' as const) : own, system, trials };
     const saved = await runInterruptibly((signal) =>
-      computeWhatIf(request, { folder, signal, progress: createProgressReporter() }),
+      computeWhatIf(request, { folder, protection, signal, progress: createProgressReporter() }),
     );
     if (saved === undefined) {
       printNotice(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);

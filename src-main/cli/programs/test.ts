@@ -36,11 +36,13 @@ import { readProgramFlags, type ProgramFlags } from './program-flags.ts';
 import { createTestScenario, readWorkloadFlag } from './test-scenario.ts';
 import { SCENARIO_FLAGS, type TestScenarioFlags } from '../definitions/maelstrom-flags.ts';
 import type { StageJson } from '../json/run-json.ts';
+import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
 interface TestFlags extends ProgramFlags, TestScenarioFlags {
   testCount: string;
   seed?: string;
   trace?: string;
+  force?: boolean;
   logStderr?: boolean;
   logNetSend?: boolean;
   logNetRecv?: boolean;
@@ -68,6 +70,7 @@ export async function testProgram(words: string[], flags: TestFlags, command: Co
   if (flags.bin === undefined)
     throw new UsageError('Name your program with --bin, as in --bin ./raft or --bin python3 raft.py.');
   const tested = readProgramFlags(flags, args) as UserProgram;
+  await assertTraceReplaceable(flags, [flags.bin, flags.fields, ...args]);
   const options = readTestOptions(flags);
   const isOk = await runInterruptibly((signal) =>
     hasStages

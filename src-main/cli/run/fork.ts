@@ -2,7 +2,6 @@
  * `quorum-lab fork TRACE --at 12.4s`: continues a recorded run from a point in time with different faults or
  * timers.
  */
-import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
 import { TIMER_OFF_MS } from '../../control/command-deadline.ts';
@@ -55,6 +54,7 @@ import { wrapSentences } from '../format-answer.ts';
 import { listOpeningSentences } from './format-opening.ts';
 import { trySummarize } from './try-summarize.ts';
 import type { ForkJson } from '../json/run-json.ts';
+import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
 interface ForkFlags {
   at: string;
@@ -62,6 +62,7 @@ interface ForkFlags {
   scenario?: string;
   option?: string[];
   trace?: string;
+  force?: boolean;
   seed?: string;
   for?: string;
   json?: boolean;
@@ -76,7 +77,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
   const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
   const reaper = new ChildProcessReaper();
   try {
-    if (file !== '-') checkPaths(path.resolve(file), flags.trace);
+    await assertTraceReplaceable(flags, [file, flags.scenario]);
     const report = await withTraceFile(file, async (traceFile) => {
       const moment = await momentOf(traceFile, atNs, reaper);
       warnOfMissingEvents(moment.info);
@@ -102,16 +103,6 @@ interface Asked {
   readonly seed: number | undefined;
   readonly options: OptionOverrides | undefined;
   readonly reaper: ChildProcessReaper;
-}
-
-/** Checks that the original trace exists, and that the new trace, `to`, would not overwrite it. */
-function checkPaths(traceFile: string, to: string | undefined): void {
-  if (!existsSync(traceFile))
-    throw new UsageError(`${traceFile} does not exist. Specify a trace file (.qlab).`);
-  if (to !== undefined && existsSync(to) && realpathSync.native(to) === realpathSync.native(traceFile))
-    throw new UsageError(
-      `--trace: ${to} is the run being forked and cannot be overwritten. Choose another file.`,
-    );
 }
 
 /** Opens the original trace and reads the run at the time of the fork. */

@@ -29,8 +29,9 @@ import { VERDICT_LABELS } from '../verdict-colours.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 import { getTextLimit, YAML_CHARS_MAX } from '../../scenarios/text-file.ts';
+import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
-type Flags = RunFlags & ProgramFlags & { json?: boolean; memory?: boolean };
+type Flags = RunFlags & ProgramFlags & { force?: boolean; json?: boolean; memory?: boolean };
 
 export async function runScenarioCommand(
   name: string | undefined,
@@ -42,6 +43,7 @@ export async function runScenarioCommand(
       `Specify a scenario file or a built-in scenario, such as leader-crash. "${formatCliCommand('scenarios')}" lists them.`,
     );
   const program = readProgramFlags(flags, args);
+  await assertTraceReplaceable(flags, [name, flags.bin, flags.fields, ...args]);
   const source = await withInputFile(
     name,
     (file) => open(file, flags.protocol),

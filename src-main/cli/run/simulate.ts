@@ -46,6 +46,9 @@ import { suggestOrList } from '../../text/nearest-name.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
 import type { ScheduleViolation, SimulationReport } from '../json/run-json.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { EARLIER_TRACE } from '../earlier-trace.ts';
+import { resolveRealPath } from '../../runtime/real-path.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -57,6 +60,7 @@ interface SimulateFlags {
   option?: string[];
   out?: string;
   replay?: string;
+  force?: boolean;
   json?: boolean;
 }
 
@@ -69,7 +73,7 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
     throw new UsageError(
       `Unknown protocol "${flags.protocol}". ${suggestOrList(flags.protocol, Object.keys(PROTOCOLS), 'protocols')}`,
     );
-  const place = placeOf(flags.out);
+  const place = placeOf(flags);
   const report =
     flags.replay === undefined
       ? await runRandomSchedules(flags, place)
@@ -182,8 +186,15 @@ async function record(
     seed,
   });
   const trace = place.traceFile(header.runId, `seed-${seed}-${finding.rule}`);
+  const file = toScheduleFile(trace);
+  const text = `${JSON.stringify(schedule, undefined, 2)}\n`;
+  const { replay: input, force } = place;
+  // The file that was replayed already holds the schedule, although its text may differ.
+  const isReplayed = input !== undefined && resolveRealPath(input) === resolveRealPath(file);
+  assertReplaceable({ file: trace, inputs: [input], force, earlier: EARLIER_TRACE });
+  if (!isReplayed) assertReplaceable({ file, inputs: [input], force, text });
   await writeSimulatedTrace(schedule, trace, header);
-  saveFinishedText(toScheduleFile(trace), `${JSON.stringify(schedule, undefined, 2)}\n`);
+  if (!isReplayed) saveFinishedText(file, text);
   return {
     seed,
     rule: finding.rule,
@@ -193,13 +204,14 @@ async function record(
   };
 }
 
-interface TraceLocation {
+interface TraceLocation extends Pick<SimulateFlags, 'replay' | 'force'> {
   /** Returns the path for a trace. An existing file is replaced once the new trace is complete. */
   traceFile(runId: string, name: string): string;
 }
 
-function placeOf(out: string | undefined): TraceLocation {
+function placeOf({ out, ...flags }: SimulateFlags): TraceLocation {
   return {
+    ...flags,
     traceFile(runId, name) {
       const folder = out === undefined ? path.join(openDataRoot().runs, runId) : path.resolve(out);
       const file = path.join(folder, out === undefined ? RUN_FILES.trace : `${name}.qlab`);

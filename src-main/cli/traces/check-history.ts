@@ -9,7 +9,7 @@ import { openHistory, type HistoryFormat } from '../../checks/histories/read-his
 import { DEFAULT_SEARCH_LIMITS } from '../../checks/judge/judge.ts';
 import { withPlainHistory } from '../../formats/history/compressed-history.ts';
 import { createLineError } from '../../formats/files/json-line.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { formatDuration, formatEventTimestamp } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { readModelFlags } from './model-flags.ts';

@@ -5,8 +5,9 @@ import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
 import { pluralize } from '../../text/words.ts';
 import { parseIntegerFlag, UsageError } from '../output.ts';
 import { wrapText } from './format-diagnosis.ts';
-import { rejectExistingOutput, writeOutput } from './text-output.ts';
+import { writeOutput } from './text-output.ts';
 import type { ScenarioOutcome } from '../json/trace-json.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 
 export interface ScenarioFlags {
   scenario?: string;
@@ -20,18 +21,17 @@ interface ScenarioRequest {
 }
 
 /** Returns undefined if no scenario is requested. Throws {@link UsageError} for flags that cannot work. */
-export function readScenarioFlags({
-  scenario: file,
-  incident,
-  force,
-}: ScenarioFlags): ScenarioRequest | undefined {
+export function readScenarioFlags(
+  { scenario: file, incident, force }: ScenarioFlags,
+  inputs: readonly string[],
+): ScenarioRequest | undefined {
   if (file === undefined) {
     if (incident === undefined && force === undefined) return undefined;
     throw new UsageError('--incident and --force apply only to --scenario. Add --scenario FILE.');
   }
   if (!/\.ya?ml$/i.test(file))
     throw new UsageError(`--scenario ${file}: name the file to write, with the extension .yaml.`);
-  if (force !== true) rejectExistingOutput('--scenario', file);
+  assertReplaceable({ file, inputs, force });
   return {
     file,
     incident: incident === undefined ? 'worst' : parseIntegerFlag('--incident', incident, 1, 1_000_000),

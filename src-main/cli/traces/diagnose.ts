@@ -38,7 +38,7 @@ interface Diagnosis {
 /** Returns the exit code, which is 1 if a scenario was requested and there is none. */
 export async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promise<number> {
   const { redact = false, json = false } = flags;
-  const wanted = readScenarioFlags(flags);
+  const wanted = readScenarioFlags(flags, inputs);
   const { summary, info, imported, reproduction } = await withPipedInputs(inputs, (files) =>
     withInputTrace(files, flags, async (file, outcome) => ({
       ...(await summarize(file, redact, wanted?.incident)),

@@ -5,7 +5,7 @@ import { v7 as uuid } from 'uuid';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
 import { isSourceCheckout } from '../../runtime/command-text.ts';
 import { getResourceFolder } from '../../runtime/resources.ts';
-import { rejectSourceAsOutput } from '../../formats/files/output-file.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { formatSize } from '../../text/amounts.ts';
 import {
   REPORT_FORMATS,
@@ -50,6 +50,8 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
   const format = parseChoiceFlag('--format', REPORT_FORMATS, flags.format ?? getDefaultFormat(out));
   if ((flags.from ?? flags.to) !== undefined && format !== 'replay')
     throw new UsageError('--from and --to apply only to --format replay.');
+  // The report process sees only a trace that was made from the logs, or unpacked.
+  if (out !== null && out !== '-') assertReplaceable({ file: out, inputs: [file], force });
   if (format === 'replay' && isSourceCheckout()) {
     const { ensureBuilt } = await import('../../desktop/launcher/build.ts');
     await ensureBuilt(path.dirname(getResourceFolder()), printProgress);
@@ -64,15 +66,13 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
   };
   const { summary, ...outcome } = await withTraceOrLogs(file, redact, async (traceFile) => {
     const range = await parseRange(traceFile, flags);
-    return runHelperProcess((reaper) => {
-      // The report process sees only the unpacked copy of a compressed trace, so it cannot protect the original.
-      if (out !== null) rejectSourceAsOutput(out, file);
-      return startReport(
+    return runHelperProcess((reaper) =>
+      startReport(
         { ...request, traceFile, out, ...(range && { range }) },
         reaper,
         showProgressUnlessPrinting(out),
-      );
-    });
+      ),
+    );
   });
   warnOfMissingEvents(outcome);
   if (json)

@@ -1,7 +1,7 @@
 /** `quorum-lab trace export` and `quorum-lab trace import`. */
 import path from 'node:path';
 import { formatCliCommand } from '../../runtime/command-text.ts';
-import { rejectSourceAsOutput } from '../../formats/files/output-file.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { startExport } from '../../trace-tasks/exchange-process.ts';
 import { EXPORT_FORMATS, isTraceName } from '../../formats/model/exchange-formats.ts';
 import { describeSkippedFiles } from '../../formats/model/import-summary.ts';
@@ -46,16 +46,16 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
   const { table, redact = false, force = false, json = false } = flags;
   const freshId = await createRunId();
   const out = flags.out === '-' ? '-' : path.resolve(flags.out);
+  // The export process sees only the unpacked copy of a compressed trace.
+  if (out !== '-') assertReplaceable({ file: out, inputs: [file], force });
   const outcome = await withTraceFile(file, (traceFile) =>
-    runHelperProcess((reaper) => {
-      // The export process sees only the unpacked copy of a compressed trace, so it cannot protect the original.
-      if (traceFile !== file) rejectSourceAsOutput(out, file);
-      return startExport(
+    runHelperProcess((reaper) =>
+      startExport(
         { traceFile, foreign: true, format, table, redact, out, force, freshId },
         reaper,
         showProgressUnlessPrinting(out),
-      );
-    }),
+      ),
+    ),
   );
   warnOfMissingEvents(outcome);
   if (json) printJson<'trace export'>({ file, out, format, redacted: redact, ...outcome });

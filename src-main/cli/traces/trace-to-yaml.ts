@@ -2,8 +2,9 @@
 import { createScenarioFromRecording } from '../../lab/reruns/recorded-scenario.ts';
 import { createTourFromBookmarks } from '../../lab/teaching/tour-file.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
-import { rejectExistingOutput, writeOutput } from './text-output.ts';
+import { writeOutput } from './text-output.ts';
 import { warnOfMissingEvents, withTraceReader } from './trace-file.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 
 interface OutputFlags {
   out: string;
@@ -23,7 +24,7 @@ async function save(
   flags: OutputFlags,
   write: (query: TraceQueryFunction) => Promise<string>,
 ): Promise<void> {
-  if (flags.out !== '-' && flags.force !== true) rejectExistingOutput('--out', flags.out);
+  if (flags.out !== '-') assertReplaceable({ file: flags.out, inputs: [file], force: flags.force });
   await withTraceReader(file, async (reader) => {
     warnOfMissingEvents(await reader.query('info', {}));
     const text = await write((query, params) => reader.query(query, params));

@@ -6,7 +6,7 @@ import { HistoryRecorder, readJobOps, surveyHistory, type HistorySurvey } from '
 import { HistoryTimes } from '../history/history-times.ts';
 import type { ImportedRun, ImportJob } from '../../formats/importing/import-job.ts';
 import type { InputFile } from '../../formats/files/input-file.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { getLoggedRange, type ClusterLogSummary } from '../../server-logs/servers/cluster-survey.ts';
 import type { ImportNote } from '../../server-logs/import-notes.ts';
 import { importServerLogs, type InterleavedEvents } from '../../server-logs/server-logs-import.ts';

@@ -3,7 +3,7 @@ import { isJepsenLogLine, readLoggedSeconds } from '../../formats/history/histor
 import type { InputFile } from '../../formats/files/input-file.ts';
 import { readLines } from '../../formats/files/lines.ts';
 import { parseLogTimestamp, roundToZone, ZONE_MAX_US } from '../../formats/files/logged-time.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { getFileName } from './run-files.ts';
 
 /**

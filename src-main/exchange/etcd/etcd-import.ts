@@ -20,7 +20,7 @@ import { createImportedHeader } from '../../formats/importing/imported-header.ts
 import type { ImportedRun, ImportJob } from '../../formats/importing/import-job.ts';
 import { parseJsonLine } from '../../formats/files/json-line.ts';
 import { readLines } from '../../formats/files/lines.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { SourceClock } from '../../formats/importing/source-clock.ts';
 import type { ExternalFormat } from '../../trace/model/coverage/format-coverage.ts';
 

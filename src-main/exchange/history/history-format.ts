@@ -14,7 +14,8 @@ import { EdnKeyword, readEdn, writeEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
 import type { TraceSource } from '../trace-source.ts';
 import { NemesisTranslator } from './nemesis-translator.ts';
-import { ExchangeError, type ExportOutput } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
+import type { ExportOutput } from '../../formats/files/output-file.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;

@@ -24,7 +24,7 @@ import { createImportedHeader } from '../../formats/importing/imported-header.ts
 import type { ImportedRun, ImportJob } from '../../formats/importing/import-job.ts';
 import { createLineError } from '../../formats/files/json-line.ts';
 import type { NumberedLine } from '../../formats/files/lines.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { isClientOp, InvocationMatcher } from '../../formats/history/invocation-matcher.ts';
 import { SourceClock } from '../../formats/importing/source-clock.ts';
 

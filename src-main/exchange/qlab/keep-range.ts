@@ -6,7 +6,7 @@ import { queryTraceInfo } from '../../trace/reader/queries/overview.ts';
 import { getClusterStateAt } from '../../trace/reader/queries/state-at.ts';
 import { EventEraser } from '../../trace/recorder/event-eraser.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 
 interface Plan {
   readonly durationNs: Nanoseconds;

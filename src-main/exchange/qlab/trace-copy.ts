@@ -23,7 +23,7 @@ import { exportTrace } from '../export.ts';
 import { importTrace } from '../import.ts';
 import { keepOnlyRange } from './keep-range.ts';
 import { closeFileStreams } from '../../formats/files/close-file-streams.ts';
-import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import {
   getCompressedPartPath,
   getRedactedEventsPath,
@@ -32,6 +32,7 @@ import {
 } from '../../formats/files/partial-output.ts';
 import { pickMissingEventsFlag, type MissingEventsFlag } from '../../trace/model/missing-events.ts';
 import { readTraceStatus } from '../../trace/reader/status.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 
 type CopiedEvents = Omit<ExportOutcome, 'bytes'>;
 
@@ -51,15 +52,15 @@ export async function copyTrace(
     throw new ExchangeError(
       'The qlab format cannot be written to standard output. Specify a file with --out.',
     );
-  rejectExistingFile(out, force);
-  rejectSourceAsOutput(out, traceFile);
+  const planned = { file: out, inputs: [traceFile], force };
+  assertReplaceable(planned);
   try {
     const copied = redact ? await copyRedacted(options, progress) : await copyWhole(options);
     if (range !== undefined) keepOnlyRange(part, range);
     if (compressed) await compressCopy(part);
     syncFile(part);
     const { size: bytes } = statSync(part);
-    rejectExistingFile(out, force);
+    assertReplaceable(planned);
     moveIntoPlace(part, out);
     return { bytes, ...copied };
   } catch (error) {

@@ -5,17 +5,17 @@ import { figureChoiceSchema } from '../model/figure-choice-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import type { FigureChoice } from '../model/figure-choice.ts';
 
-const getChoicePath = (resultsFile: string): string =>
+export const getFigureChoicePath = (resultsFile: string): string =>
   path.join(path.dirname(resultsFile), 'figure-choice.json');
 
 /** Returns an empty choice if the file is missing or damaged, so that the results still open. */
 export function readFigureChoice(resultsFile: string): FigureChoice {
-  return tryReadJson(getChoicePath(resultsFile), figureChoiceSchema) ?? {};
+  return tryReadJson(getFigureChoicePath(resultsFile), figureChoiceSchema) ?? {};
 }
 
 /** Throws a user-facing error if the folder is read-only or the disk is full. */
 export function saveFigureChoice(resultsFile: string, choice: FigureChoice): void {
-  const file = getChoicePath(resultsFile);
+  const file = getFigureChoicePath(resultsFile);
   const fields = { format: 'quorum-lab/figure-choice', version: 1, ...choice };
   try {
     writeFileAtomically(file, `${JSON.stringify(fields, null, 2)}\n`);

@@ -1,6 +1,6 @@
 /** Writes the answer to the folder of `what-if --out`, and reads a folder to which this version cannot add trials. */
-import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { CURRENT_REVISIONS } from '../measures/revisions.ts';
 import { combineCorrections } from '../model/result-changes.ts';
@@ -20,7 +20,7 @@ export interface PlannedTrials {
   readonly reasons: readonly CorrectionReason[];
 }
 
-const ANSWER_FILE = 'answer.json';
+export const ANSWER_FILE = 'answer.json';
 const OTHER_MODEL: CorrectionReason = {
   code: 'other-model',
   text: 'it ran other scenarios, so either your input or the lab’s model of it has changed',
@@ -29,7 +29,7 @@ const OTHER_MODEL: CorrectionReason = {
 
 export function writeAnswer(folder: string, result: WhatIfResult): void {
   const head = { format: 'quorum-lab/what-if-answer', version: 1 };
-  writeFileSync(path.join(folder, ANSWER_FILE), JSON.stringify({ ...head, ...result }, null, 2));
+  writeFileAtomically(path.join(folder, ANSWER_FILE), JSON.stringify({ ...head, ...result }, null, 2));
 }
 
 /** Returns undefined unless the folder has every trial of the experiment. */

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
@@ -16,8 +16,17 @@ import { planExperiment, type WhatIfPlan, type WhatIfRequest } from './plan-expe
 import type { SavedWhatIf } from './saved-what-ifs.ts';
 import { toYaml } from './scenario-draft.ts';
 import { toPlanSystem } from './system-settings.ts';
+import {
+  assertReplaceable,
+  type EarlierOutput,
+  type PlannedOutput,
+} from '../../formats/files/assert-replaceable.ts';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 
-type RunOptions = Pick<ExperimentRunOptions, 'folder' | 'signal' | 'progress'>;
+interface RunOptions extends Pick<ExperimentRunOptions, 'folder' | 'signal' | 'progress'> {
+  /** For a folder that the user named, which may hold other files. */
+  readonly protection?: Pick<PlannedOutput, 'inputs' | 'force'>;
+}
 
 /**
  * Runs the experiment in `folder`, and resolves to the answer, or to undefined if it was stopped. If an earlier version
@@ -105,11 +114,10 @@ async function collectTrials(
   if (stored !== undefined && stored.reasons.length > 0) return stored;
   const progress: RunOptions['progress'] = (at) =>
     run.progress?.({ ...at, done: finished + at.done, wanted: finished + at.wanted });
-  mkdirSync(run.folder, { recursive: true });
   const head = { text, ...describeEnvironment() };
   const results = ResultsFile.open(getResultsFilePath(run.folder), experiment, head);
   try {
-    writeFileSync(path.join(run.folder, 'what-if.yaml'), text);
+    saveExperimentText(text, run);
     if (!(await runExperiment({ ...run, progress, experiment, results, threads: availableParallelism() })))
       return undefined;
     const trials = experiment.points.map((_, at) => results.read(at, getMaxTrialCount(experiment)));
@@ -126,4 +134,16 @@ function requireStoredTrials(folder: string, { experiment }: WhatIfPlan): Planne
   throw new ResultsFileError(
     `${path.dirname(folder)} contains trials from an earlier version of Quorum Lab, but not those at the bounds of the model. Choose another folder with --out.`,
   );
+}
+
+/** The same question with more trials resumes in the same folder. Any other difference may be the user's edit. */
+function saveExperimentText(text: string, { folder, protection }: RunOptions): void {
+  const omitTrials = (yaml: string): string => yaml.replace(/^trials: \d+$/m, '');
+  const earlier: EarlierOutput = (file) =>
+    omitTrials(readFileSync(file, 'utf8')) === omitTrials(text)
+      ? undefined
+      : 'exists, and is not this experiment';
+  const file = path.join(folder, 'what-if.yaml');
+  assertReplaceable({ ...protection, file, text, earlier });
+  writeFileAtomically(file, text);
 }

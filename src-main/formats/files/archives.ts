@@ -13,7 +13,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { tryRemoveFile } from '../../runtime/busy-files.ts';
 import { closeFileStreams } from './close-file-streams.ts';
 import type { InputFile } from './input-file.ts';
-import { ExchangeError } from './output-file.ts';
+import { ExchangeError } from './exchange-error.ts';
 
 /** The kinds that are recognised only so that a message can name them. */
 const UNSUPPORTED_KINDS = ['xz', 'zstd', 'bzip2'] as const;

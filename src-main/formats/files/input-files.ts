@@ -4,7 +4,7 @@ import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { formatInteger } from '../../text/amounts.ts';
 import { ArchiveExtractor, detectArchiveKind, UnreadableArchiveError } from './archives.ts';
-import { ExchangeError } from './output-file.ts';
+import { ExchangeError } from './exchange-error.ts';
 import type { InputFile } from './input-file.ts';
 
 export interface ImportedFile {

@@ -4,7 +4,7 @@
  */
 import { EdnNumeral } from '../history/edn.ts';
 import type { NumberedLine } from './lines.ts';
-import { ExchangeError } from './output-file.ts';
+import { ExchangeError } from './exchange-error.ts';
 import { isRecord } from '../../text/records.ts';
 
 export type JsonFields = Readonly<Record<string, unknown>>;

@@ -7,7 +7,7 @@ import {
   TextDecodingError,
   type TextEncoding,
 } from '../../text/text-decoding.ts';
-import { ExchangeError } from './output-file.ts';
+import { ExchangeError } from './exchange-error.ts';
 
 export interface NumberedLine {
   /** The line number, starting at 1. */

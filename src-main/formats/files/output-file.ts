@@ -1,14 +1,10 @@
 /** Writes export files atomically, so that a partial file never appears under the final name. */
-import { closeSync, existsSync, fsyncSync, openSync, statSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { tryRemoveFile } from '../../runtime/busy-files.ts';
 import { moveIntoPlace } from '../../runtime/finished-work.ts';
-
-/** An import or export request that cannot be fulfilled. The message tells the user what to do. */
-export class ExchangeError extends Error {}
-
-/** Thrown when several input files do not belong to the same run. */
-export class UnrelatedFilesError extends ExchangeError {}
+import { assertReplaceable, type PlannedOutput } from './assert-replaceable.ts';
+import { ExchangeError } from './exchange-error.ts';
 
 const BUFFER_CHARACTERS = 256 * 1024;
 const FULL_PIPE_MS = 2;
@@ -20,46 +16,23 @@ export interface ExportOutput {
 }
 
 /**
- * Prevents an accidental overwrite.
- *
- * @throws ExchangeError if the file exists and `force` is not set.
- */
-export function rejectExistingFile(file: string, force: boolean): void {
-  if (!force && existsSync(file))
-    throw new ExchangeError(`${file} already exists. Choose another name, or overwrite it with --force.`);
-}
-
-/**
- * Prevents an export from overwriting its own source trace, even with `--force`.
- *
- * @throws ExchangeError if `out` is that trace.
- */
-export function rejectSourceAsOutput(out: string, traceFile: string): void {
-  const [there, trace] = [out, traceFile].map((file) =>
-    statSync(file, { bigint: true, throwIfNoEntry: false }),
-  );
-  if (there !== undefined && there.ino === trace?.ino && there.dev === trace.dev)
-    throw new ExchangeError(`${out} is the trace being exported. Choose another name.`);
-}
-
-/**
- * Calls `work` to write the temporary file `part`, then renames that file to `file`. On failure, the
+ * Calls `work` to write the temporary file `part`, then renames that file to the output. On failure, the
  * temporary file is removed.
  *
  * @throws Any error from `work`, and ExchangeError if the file cannot be written.
  */
 export function writeExportAtomically<T>(
-  file: string,
+  planned: PlannedOutput,
   part: string,
-  force: boolean,
   work: (output: ExportOutput) => T,
 ): T {
-  rejectExistingFile(file, force);
+  const { file } = planned;
   const output = openPart(part, file);
   try {
     const result = work(output);
     output.finish();
-    rejectExistingFile(file, force);
+    // The file may have appeared during the work.
+    assertReplaceable(planned);
     moveIntoPlace(part, file);
     return result;
   } catch (error) {

@@ -2,7 +2,7 @@
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import { isGzip, readFileHead } from '../../trace/reader/compressed-header.ts';
 import { findInputFiles } from '../files/input-files.ts';
-import { ExchangeError } from '../files/output-file.ts';
+import { ExchangeError } from '../files/exchange-error.ts';
 import { findCompressedHistory, isFolder } from './find-history.ts';
 
 /**

@@ -13,7 +13,7 @@ import type { HistoryOp } from './history-line.ts';
 import { createLineError } from '../files/json-line.ts';
 import { splitJsonRecords } from '../files/json-records.ts';
 import type { NumberedLine } from '../files/lines.ts';
-import { ExchangeError } from '../files/output-file.ts';
+import { ExchangeError } from '../files/exchange-error.ts';
 
 const RECORDS_MAX = 2_000_000;
 const REMEDY =

@@ -1,7 +1,7 @@
 /** Finds the history file in a test tool's output folder. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { ExchangeError } from '../files/output-file.ts';
+import { ExchangeError } from '../files/exchange-error.ts';
 
 interface FoundHistory {
   /** The history files. There is more than one only if each client wrote a separate file. */

@@ -6,7 +6,7 @@ import { HistoryClock, parseOperationMap } from './history-map.ts';
 import type { HistorySyntax } from './history-map.ts';
 import { createLineError } from '../files/json-line.ts';
 import type { NumberedLine } from '../files/lines.ts';
-import { ExchangeError } from '../files/output-file.ts';
+import { ExchangeError } from '../files/exchange-error.ts';
 
 const REMEDY =
   'Each line of a history must be a map such as {:process 0, :type :invoke, :f :read, :value nil}.';

@@ -1,7 +1,7 @@
 /** Pairs each invocation in a history with its completion. A process runs one operation at a time. */
 import type { HistoryOp } from './history-line.ts';
 import { createLineError } from '../files/json-line.ts';
-import type { ExchangeError } from '../files/output-file.ts';
+import type { ExchangeError } from '../files/exchange-error.ts';
 
 export interface PendingInvocation<Note> {
   readonly op: HistoryOp;

@@ -1,7 +1,7 @@
 /** Manages exports and imports. Each runs in its own process, and the UI can watch or cancel it. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
@@ -24,6 +24,8 @@ import type { DataRoot } from './data-root.ts';
 import { NO_PDF_IN_BROWSER, type HostEnvironment } from '../host.ts';
 import type { CheckableTrace } from '../traces/trace-checks.ts';
 import { PASTED_TEXT } from '../../api/bridge.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 
 /** The maximum number of exports and imports at a time. More would only slow each other down. */
 const TRANSFERS_MAX = 4;
@@ -131,7 +133,8 @@ export class ImportExportManager {
         const page = path.join(scratch.folder, name);
         const { events } = await write(page);
         const pdf = await printToPdf(await readFile(page, 'utf8'));
-        await writeFile(out, pdf);
+        assertReplaceable({ file: out, inputs: [source.file], force: true });
+        writeFileAtomically(out, pdf);
         return { bytes: pdf.length, events };
       } finally {
         scratch.remove();

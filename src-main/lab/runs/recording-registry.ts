@@ -5,7 +5,7 @@
  * The app restarts a recorder that dies, so a trace counts as abandoned only once the app process is gone
  * too. For a trace outside the data folder, the marker is also the only way to find the spools.
  */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -28,6 +28,7 @@ import { resolveRealPath } from '../../runtime/real-path.ts';
 import { removeFolder, renamePath, tryRemoveFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { listRunFolder, removeOwnFiles } from '../files/folder-inventory.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 
 const POLL_MS = 50;
 
@@ -339,13 +340,6 @@ async function settleOlder(note: RecordingMarker, notify: (text: string) => void
     );
 }
 
-/** Writes a marker atomically. */
 function writeNote(file: string, note: RecordingMarker): void {
-  try {
-    writeFileSync(`${file}.new`, JSON.stringify(note));
-    renamePath(`${file}.new`, file);
-  } catch (error) {
-    tryRemoveFile(`${file}.new`);
-    throw error;
-  }
+  writeFileAtomically(file, JSON.stringify(note));
 }

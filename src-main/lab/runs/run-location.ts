@@ -1,14 +1,5 @@
 /** Chooses where a run stores its disks and trace, and handles files that already exist there. */
-import {
-  closeSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readSync,
-  statSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openDataRoot } from '../files/data-root.ts';
@@ -19,7 +10,6 @@ import { getTraceFilePath, hasSpools } from './run-folder.ts';
 import { registerFilesForCleanup, createScratchFolder } from '../../runtime/scratch.ts';
 import { ignoreBusyFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
-import { APPLICATION_ID } from '../../trace/schema.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 
 export interface RunOutputLocation {
@@ -180,20 +170,11 @@ function requireWritable(folder: string, flag: string): void {
   }
 }
 
-/**
- * Validates the `--trace` path and returns it resolved. An existing trace may be replaced once the run
- * starts, but other files are never overwritten.
- */
+/** Returns the resolved path of `--trace`. The caller has decided that a file at that path may be replaced. */
 export function validateTracePath(given: string): string {
   const file = path.resolve(given);
   requireWritable(path.dirname(file), '--trace');
   if (!existsSync(file)) return file;
-  if (!statSync(file).isFile()) throw new FileError(`--trace: ${file} is a folder. Specify a file.`);
-  if (statSync(file).size > 0 && !isTrace(file)) {
-    throw new FileError(
-      `--trace: ${file} exists and is not a trace, so it will not be overwritten. Choose another file.`,
-    );
-  }
   if (isTaken(file))
     throw new FileError(`--trace: another run is being recorded to ${file}. Choose another file.`);
   return file;
@@ -204,16 +185,5 @@ function isTaken(file: string): boolean {
     return new RecordingRegistry(openDataRoot().recordings).isTaken(file);
   } catch {
     return false; // Without a data folder, no recording can be registered for this file.
-  }
-}
-
-/** True if the file has the application id of a trace, which SQLite stores at byte 68. */
-function isTrace(file: string): boolean {
-  const header = Buffer.alloc(72);
-  const descriptor = openSync(file, 'r');
-  try {
-    return readSync(descriptor, header, 0, 72, 0) === 72 && header.readUInt32BE(68) === APPLICATION_ID;
-  } finally {
-    closeSync(descriptor);
   }
 }

@@ -1,6 +1,6 @@
 /** Decides whether a file is a log, before it is imported. */
 import type { ServerLogDetector } from '../../formats/detect-format.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { findLineWriter } from '../facts/line-writer.ts';
 import { recognizeLine, SUPPORTED_SERVERS } from '../facts/log-system.ts';
 import { FAILURE, findLevel } from '../lines/levels.ts';

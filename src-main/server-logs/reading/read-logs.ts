@@ -1,7 +1,7 @@
 /** Turns the input files into the logs of single servers, each in time order. */
 import { statSync } from 'node:fs';
 import type { InputFile } from '../../formats/files/input-file.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { replaceUnprintable } from '../../text/text-decoding.ts';
 import type { LineLoss } from '../../trace/model/logged-warnings.ts';
 import type { LogFact } from '../facts/facts.ts';

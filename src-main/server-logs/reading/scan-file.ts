@@ -1,7 +1,7 @@
 /** Reads one file into the line store: unwraps each line, extracts its facts and adds it to its stream. */
 import { posix } from 'node:path';
 import type { InputFile } from '../../formats/files/input-file.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { SOURCE_TEXT_LENGTH_MAX } from '../../trace/model/source-lines.ts';
 import { readKilledProcess } from '../facts/host-warnings.ts';
 import { isFromClientLibrary } from '../facts/line-writer.ts';

@@ -2,7 +2,7 @@
  * Splits lines that no wrapper tells apart into the logs of single servers. Files may have been joined one
  * after the other, or merged by time.
  */
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { findRepeatedHour } from '../clocks/daylight-saving.ts';
 import type { MemberRef } from '../facts/facts.ts';
 import { getMemberRefKind, type MemberRefKind } from '../servers/member-registry.ts';

@@ -4,7 +4,7 @@
  */
 import { pluralizePlain } from '../../text/words.ts';
 import type { GroupChoice, RaftGroupSummary } from '../../formats/model/exchange-formats.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { selectGroupLogs } from './group-logs.ts';
 import { ONLY_GROUP, surveyGroups, type GroupActivity } from './group-survey.ts';
 import type { ServerLog } from '../reading/server-log.ts';

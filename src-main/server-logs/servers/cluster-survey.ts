@@ -3,7 +3,7 @@
  * and what is missing.
  */
 import { formatUtcTime } from '../../text/utc-time.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import type { GivenName, NameRequest } from '../../formats/model/given-names.ts';
 import {
   collectCauses,

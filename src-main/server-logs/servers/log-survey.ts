@@ -3,7 +3,7 @@
  * covers, and the facts that can be matched with other logs. Memory use is bounded regardless of the log's
  * length.
  */
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { STEP_BACK_MIN_US } from '../clocks/clock-steps.ts';
 import type { LogFact, MemberRef } from '../facts/facts.ts';
 import type { FactLine, ServerLog } from '../reading/server-log.ts';
