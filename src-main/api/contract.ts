@@ -92,6 +92,17 @@ export interface RunSummary extends Omit<z.infer<typeof savedRunSummarySchema>, 
   stopReason?: string;
   /** Set for a saved attempt in which the student on this computer solved an exercise. */
   isSolved?: true;
+  /** Present if the user has opened another copy of the run since the lab started. */
+  merge?: NoteMerge;
+}
+
+/** The numbers of notes that another copy of a run added, changed and removed. */
+export interface NoteMerge {
+  /** Differs for each merge. */
+  id: string;
+  added: number;
+  changed: number;
+  removed: number;
 }
 
 export type ScenarioVerdict = z.infer<typeof scenarioVerdictSchema>;

@@ -339,6 +339,8 @@ const methodSchemas = {
   runSql: z.strictObject({
     runId,
     sql: z.string().max(SQL_LIMITS.charsMax, `a query can have at most ${SQL_LIMITS.charsMax} characters`),
+    /** Lifts the limit on rows, for an export. */
+    allRows: z.boolean().optional(),
   }),
   cancelSql: z.strictObject({ runId }),
   describeSql: z.strictObject({ runId }),

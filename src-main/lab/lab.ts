@@ -12,6 +12,7 @@ import { parseStudentResults, withAnswerKey } from '../exercises/results-file.ts
 import { TaskGroup } from '../processes/task-group.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries/queries.ts';
 import type { BookmarkRow } from '../trace/model/queries/rows.ts';
+import { SQL_ALL_ROWS, SQL_LIMITS } from '../trace/model/queries/sql.ts';
 import { listTableColumns } from '../trace/schema.ts';
 import type { AuthoringRequest } from './authoring/authoring-messages.ts';
 import { draftExerciseInChild } from './authoring/authoring-tasks.ts';
@@ -440,8 +441,8 @@ class DesktopLab implements AppBackend {
       return live.execute(command, origin);
     },
     query: ({ runId, query, params }) => this.#runs.query(runId, query, params as QueryParams<QueryName>),
-    runSql: ({ runId, sql }) =>
-      this.#sql.run(runId, sql, async () => {
+    runSql: ({ runId, sql, allRows }) =>
+      this.#sql.run(runId, sql, allRows ? SQL_ALL_ROWS : SQL_LIMITS.rowsMax, async () => {
         await this.#exercises.assertFound(runId);
         return this.#runs.checkable(runId);
       }),
@@ -459,15 +460,21 @@ class DesktopLab implements AppBackend {
         toNs: bookmark.toNs ?? null,
         createdAt: new Date().toISOString(),
       };
-      await this.#runs.bookmark(runId, { kind: 'add', bookmark: made });
+      await this.#runs.saved.bookmark(runId, { kind: 'add', bookmark: made });
       return made;
     },
     changeBookmark: async ({ runId, id, title, note }) => {
-      await this.#runs.bookmark(runId, { kind: 'change', id, title, note });
+      await this.#runs.saved.bookmark(runId, {
+        kind: 'change',
+        id,
+        title,
+        note,
+        editedAt: new Date().toISOString(),
+      });
       return {};
     },
     removeBookmark: async ({ runId, id }) => {
-      await this.#runs.bookmark(runId, { kind: 'remove', id });
+      await this.#runs.saved.bookmark(runId, { kind: 'remove', id });
       return {};
     },
     readDocument,

@@ -152,6 +152,14 @@ export const useRunStore = defineStore('run', () => {
     { flush: 'sync' },
   );
 
+  // Another copy of the run can bring notes, or replace a partial trace.
+  watch(
+    () => [runId.value, summary.value?.merge?.id] as const,
+    ([id, merge], [before, earlierMerge]) => {
+      if (id !== null && id === before && merge !== undefined && merge !== earlierMerge) void loadInfo(id);
+    },
+  );
+
   // A live program may begin to send Raft messages at any time. The snapshot can be ahead of the trace file, so
   // ask once per second until the file has them too.
   watch(

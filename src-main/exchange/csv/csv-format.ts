@@ -12,7 +12,7 @@ import { readElections } from '../../trace/reader/rows.ts';
 import { getExpectedSchemaObjects } from '../../trace/schema.ts';
 import type { TraceSource, ExportWriter } from '../trace-source.ts';
 import { isEventId } from '../../formats/events/field-schema.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import type { ExportOutput } from '../../formats/files/output-file.ts';
 import type { TraceRedactor } from '../redaction/redaction.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
@@ -127,6 +127,7 @@ const SAFE_COLUMNS: ReadonlySet<string> = new Set([
   'aspect',
   'call',
   'created_at',
+  'edited_at',
   'extent',
   'fate',
   'kind',

@@ -21,11 +21,9 @@ import { pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
 /**
  * The version of the NDJSON export format. Version 2 adds the `coverage` header field, and the events and
  * fields that were introduced in version 6 of the trace file's SQLite schema. Version 3 adds the overview of
- * a run with many Raft groups.
+ * a run with many Raft groups. Version 4 adds the history of the notes, and has no credentials from server logs.
  */
-export const NATIVE_FORMAT_VERSION = 3;
-/** Any other run is still written as version 2, which earlier releases can read. */
-const ONE_GROUP_VERSION = 2;
+export const NATIVE_FORMAT_VERSION = 4;
 
 const text = z.string().max(65_536);
 const source = z.string().refine(isSourceName, 'must be a node name');
@@ -61,7 +59,7 @@ export function writeNativeFormat(from: TraceSource, output: ExportOutput): void
   const groups = readGroupOverview(from.trace.database);
   const header: NativeHeader = {
     format: NATIVE_FORMAT,
-    version: groups === null ? ONE_GROUP_VERSION : NATIVE_FORMAT_VERSION,
+    version: NATIVE_FORMAT_VERSION,
     run: { ...run, options: { ...run.options } },
     status,
     reason,
@@ -95,6 +93,8 @@ function* annotationRows(
   { trace, info, redaction }: TraceSource,
   table: AnnotationTable,
 ): Generator<AnnotationRow> {
+  // A hash would confirm a guess of the text.
+  if (redaction !== undefined && table === 'replaced_note') return;
   const rows = trace.statement(`SELECT * FROM ${table} ORDER BY key`).iterate();
   for (const row of rows as Iterable<AnnotationRow>) {
     const { key: _key, ...columns } = row;

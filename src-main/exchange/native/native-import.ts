@@ -20,7 +20,7 @@ import { parseJsonLine, createLineError } from '../../formats/files/json-line.ts
 import type { JsonFields } from '../../formats/files/json-line.ts';
 import { readLines } from '../../formats/files/lines.ts';
 import type { NumberedLine } from '../../formats/files/lines.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { nativeHeaderSchema, NATIVE_FORMAT_VERSION } from './native-format.ts';
 import { NATIVE_FORMAT } from '../../formats/model/exchange-formats.ts';
 import type { NativeHeader } from './native-format.ts';
@@ -86,7 +86,7 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
   }
   const { run } = header;
   const coverage = run.coverage === undefined ? inferCoverageFromRunHeader(run) : readCoverage(run.coverage);
-  return { header: { ...run, coverage }, ...closing(header), noted, overview };
+  return { header: { ...run, coverage }, ...closing(header), noted, overview, exportVersion: header.version };
 }
 
 function readOverview(file: string, { number }: NumberedLine, { groups }: JsonFields): GroupOverview {

@@ -44,6 +44,7 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   membership: ({ error }) => `It reported a problem with the membership${error}`,
   'data-mismatch': ({ peers }) => `Its data differed from that of ${peers}`,
   'follower-ahead': ({ peers }) => `It was the leader, but had a lower revision than ${peers}`,
+  'diverged-data': () => 'It reported that the nodes have different data',
   'corruption-alarm': ({ peers }) =>
     `The corruption alarm was raised${peers === UNNAMED_PEER ? '' : ` for ${peers}`}, which blocks all writes`,
   'peer-removed': ({ peers }) => `It applied the removal of ${peers} from the cluster`,

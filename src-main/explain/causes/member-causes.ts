@@ -74,7 +74,7 @@ function describeFailure(
 /** Finds a majority that lacks the data. The cause names the member that may still have it, if there is exactly one. */
 export function explainDivergence(logs: LogEvidence, warnings: readonly Warning[]): Suspect | undefined {
   const starts = warnings.filter(({ about }) => about === 'empty-restart');
-  const ahead = warnings.filter(({ about }) => about === 'follower-ahead');
+  const ahead = warnings.filter(({ about }) => about === 'follower-ahead' || about === 'diverged-data');
   const [first] = [...starts, ...ahead];
   if (first === undefined) return undefined;
   const emptied = [...new Set(starts.map(({ source }) => source))].sort();
@@ -87,7 +87,7 @@ export function explainDivergence(logs: LogEvidence, warnings: readonly Warning[
   // A member with data that wins the first election replicates that data to the others.
   const winner = logs.run.elections.find(({ electedNs }) => electedNs > first.fromNs)?.leader ?? '';
   const hasWon = ahead.length === 0 && kept.includes(winner);
-  const holders = hasWon ? [] : kept.length > 0 ? kept : others;
+  const holders = hasWon ? [] : kept.length > 0 || emptied.length === 0 ? kept : others;
   const state = hasWon
     ? `${winner} kept its data and was elected first, so the others may have caught up.`
     : holders.length > 0 && `${formatList(holders)} may hold the only copy of the data.`;

@@ -41,6 +41,7 @@ export const MEMBER_FAILURES: ReadonlyMap<ServerWarningKind, MemberFailure> = ne
   ],
   ['empty-restart', { kind: 'diverged-data', predicate: 'started with an empty data folder' }],
   ['follower-ahead', { kind: 'diverged-data', predicate: 'was ahead of its leader' }],
+  ['diverged-data', { kind: 'diverged-data', predicate: 'had other data than its leader' }],
   ['corruption-alarm', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['data-mismatch', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['address-changed', { kind: 'address-changed', predicate: 'was not at its configured address' }],
@@ -124,5 +125,6 @@ export const INCONSISTENCY_KINDS: readonly ServerWarningKind[] = [
   'data-mismatch',
   'corruption-alarm',
   'follower-ahead',
+  'diverged-data',
   'empty-restart',
 ];

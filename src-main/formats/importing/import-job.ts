@@ -7,20 +7,22 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { GroupChoice } from '../model/exchange-formats.ts';
 import type { GivenName, NameRequest } from '../model/given-names.ts';
+import { markImported } from '../../trace/coverage-rows.ts';
 import { storeGroupOverview } from '../../trace/group-rows.ts';
+import { correctStoredLogs, eraseOldLogTexts } from '../../trace/migrate/stored-logs.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { InputFile } from '../files/input-file.ts';
-import { ExchangeError } from '../files/output-file.ts';
+import { ExchangeError } from '../files/exchange-error.ts';
 import { ImportSpoolWriter } from './replayed-spools.ts';
 import { getImportSpoolFolder } from '../files/partial-output.ts';
 import type { MissingEventsFlag } from '../../trace/model/missing-events.ts';
 
 /** The tables whose rows cannot be derived from the events. */
-export const ANNOTATION_TABLES = ['finding', 'bookmark'] as const;
+export const ANNOTATION_TABLES = ['finding', 'bookmark', 'replaced_note'] as const;
 export type AnnotationTable = (typeof ANNOTATION_TABLES)[number];
 
 /** A row of one of the {@link ANNOTATION_TABLES}, without its integer key. */
@@ -59,6 +61,8 @@ export interface ImportedRun extends MissingEventsFlag {
   readonly names?: readonly GivenName[];
   /** Present if the run had many Raft groups. */
   readonly overview?: GroupOverview | undefined;
+  /** The version of the file, if it is the lab's own export. */
+  readonly exportVersion?: number;
 }
 
 /**
@@ -88,7 +92,7 @@ export async function recordImportedTrace(
       throw error;
     }
     await recording.close(run.status, run.reason);
-    if (run.noted.length > 0) insertNoted(part, run);
+    if (run.noted.length > 0 || run.exportVersion !== undefined) completeTrace(part, run);
     if (run.overview !== undefined) storeGroupOverview(part, run.overview);
     return { run, events: recording.events, gaps: recording.gaps };
   } finally {
@@ -107,12 +111,17 @@ function makeFolder(folder: string): void {
   }
 }
 
-function insertNoted(file: string, { noted }: ImportedRun): void {
+function completeTrace(file: string, { noted, exportVersion }: ImportedRun): void {
+  // Such an export is from a trace before version 13.
+  const isUnmasked = exportVersion !== undefined && exportVersion < 4;
   const database = openDatabase(file);
   try {
     database.transaction(() => {
       for (const { table, row } of noted) insertRow(database, table, row);
+      if (exportVersion !== undefined) markImported(database);
+      if (isUnmasked) correctStoredLogs(database);
     })();
+    if (isUnmasked) eraseOldLogTexts(database);
   } finally {
     database.close();
   }

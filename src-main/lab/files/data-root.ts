@@ -68,14 +68,14 @@ export function openDataRoot(): DataRoot {
 }
 
 /**
- * Creates a folder one level at a time. Node's recursive `mkdir` hangs if the system reports an existing
+ * Creates a folder that only its user can read, one level at a time. Node's recursive `mkdir` hangs if the system reports an existing
  * parent as missing, as `/proc` does.
  */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   makeFolder(path.dirname(folder));
   try {
-    mkdirSync(folder);
+    mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
     // Another process may have just created it.
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;

@@ -1,5 +1,5 @@
 /** Opens local and uploaded files. Traces are opened as they are, and other formats are imported. */
-import { createReadStream, existsSync } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
 import { renamePath } from '../../runtime/busy-files.ts';
@@ -7,7 +7,7 @@ import { keepFileIfBusy } from '../../runtime/finished-work.ts';
 import type { MemberName, RunId } from '../../api/contract.ts';
 import type { DataRoot } from './data-root.ts';
 import type { SavedRuns } from '../runs/saved-runs.ts';
-import { UnrelatedFilesError } from '../../formats/files/output-file.ts';
+import { UnrelatedFilesError } from '../../formats/files/exchange-error.ts';
 import type { GroupChoice } from '../../formats/model/exchange-formats.ts';
 import {
   needsImport,
@@ -237,14 +237,21 @@ export class FileOpener {
     const [first, ...more] = files;
     if (first === undefined) throw new Error('No file was selected. Choose a file.');
     const scratch = createScratchFolder('import', this.#dataRoot.folder);
+    const trace = join(scratch.folder, RUN_FILES.trace);
     try {
       const { runId, groups, names, summary, format, hasServerLogs } = await this.#transfers.import(
         first,
-        join(scratch.folder, RUN_FILES.trace),
+        trace,
         more,
         choices,
       );
       check?.(summary);
+      // The lab's own export keeps the id of its run, of which the lab may already have a copy.
+      if (format === 'ndjson') {
+        await this.#saved.receive(first.name, createReadStream(trace), Infinity, statSync(trace).size);
+        this.#changed();
+        return runId;
+      }
       if (format === 'server-logs' || hasServerLogs)
         await keepLogSources(
           scratch.folder,
@@ -256,19 +263,12 @@ export class FileOpener {
         this.#grouped ??= { files, runs: new Map() };
         this.#grouped.runs.set(runId, groups);
       }
-      this.#settle(scratch.folder, runId);
+      keepFileIfBusy(trace, RUN_FILES.trace, () => renamePath(scratch.folder, this.#saved.folderOf(runId)));
+      this.#changed();
       return runId;
     } finally {
       scratch.remove();
     }
-  }
-
-  /** Moves an imported run to its final folder, unless that run already exists. */
-  #settle(folder: string, runId: RunId): void {
-    const own = this.#saved.folderOf(runId);
-    if (!existsSync(own))
-      keepFileIfBusy(join(folder, RUN_FILES.trace), RUN_FILES.trace, () => renamePath(folder, own));
-    this.#changed();
   }
 }
 

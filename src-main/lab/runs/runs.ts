@@ -2,7 +2,6 @@
 import type { RunId, RunSummary, StreamSnapshot } from '../../api/contract.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../../trace/model/queries/queries.ts';
-import type { BookmarkChange } from '../../trace/model/queries/rows.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { RunNotes } from '../content/catalogue.ts';
 import type { DataRoot } from '../files/data-root.ts';
@@ -28,7 +27,12 @@ export class RunManager {
 
   constructor(root: DataRoot, reaper: ChildProcessReaper, events: RunManagerHooks) {
     this.#events = events;
-    this.saved = new SavedRuns(root, reaper, () => this.changed());
+    this.saved = new SavedRuns(
+      root,
+      reaper,
+      () => this.changed(),
+      (runId, change) => this.live.get(runId)?.bookmark(change),
+    );
     this.live = new LiveRuns(this.saved, { ...events, changed: () => this.changed() });
   }
 
@@ -37,7 +41,10 @@ export class RunManager {
       this.#events.isSolved?.(run.runId) ? { ...run, isSolved: true } : run,
     );
     return {
-      runs: [...this.live.summaries, ...saved.filter(({ runId }) => !this.live.has(runId))],
+      runs: [...this.live.summaries, ...saved.filter(({ runId }) => !this.live.has(runId))].map((run) => {
+        const merge = this.saved.lastMerge(run.runId);
+        return merge === undefined ? run : { ...run, merge };
+      }),
       ...(this.saved.incoming.length === 0 ? {} : { incoming: this.saved.incoming }),
     };
   }
@@ -127,14 +134,6 @@ export class RunManager {
     if (!this.saved.has(runId)) return;
     this.saved.note(runId, notes);
     this.changed();
-  }
-
-  /**
-   * Edits a bookmark in the run's trace. The recorder writes the change if the run is live, and a separate
-   * process writes it otherwise.
-   */
-  bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
-    return this.live.get(runId)?.bookmark(change) ?? this.saved.bookmark(runId, change);
   }
 
   /** Returns the run's trace file, so that it can be checked for rule violations. */

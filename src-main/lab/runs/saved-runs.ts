@@ -1,21 +1,29 @@
 /** Manages the traces on disk, both those in the data folder and external ones. */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
 import path from 'node:path';
-import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../../api/contract.ts';
+import type {
+  NoteMerge,
+  TraceCopyInProgress,
+  RunId,
+  RunSummary,
+  TraceVerificationStatus,
+} from '../../api/contract.ts';
 import { unpackTraceFile } from '../../trace-tasks/exchange-process.ts';
 import { migrateTrace } from '../../trace-tasks/migration.ts';
 import { writeBookmark } from '../../trace-tasks/trace-writer.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { recoverInterruptedTrace } from '../../trace-tasks/recover-trace.ts';
-import type { QueryResult, QueryName, QueryParams } from '../../trace/model/queries/queries.ts';
-import type { BookmarkChange } from '../../trace/model/queries/rows.ts';
+import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { BookmarkChange, NoteHistory } from '../../trace/model/queries/rows.ts';
 import { fileNeedsMigration } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { RunCatalogue, readFileSizeAndMtime, type RunNotes } from '../content/catalogue.ts';
 import { TraceCopyProgressTracker, withCopyProgress } from '../traces/copy-tracker.ts';
 import type { DataRoot } from '../files/data-root.ts';
 import { ExternalTraceStore, type StagedTrace } from '../traces/external-traces.ts';
+import { addsEvents, checkNotes, countMergedNotes, createMergeChange } from '../traces/merge-copies.ts';
 import { RecordingRegistry } from './recording-registry.ts';
 import { createUnreadableRunSummary, summarizeRun } from '../../api/run-summary.ts';
 import type { CheckableTrace } from '../traces/trace-checks.ts';
@@ -32,6 +40,15 @@ const EXCESSES_MAX = 2;
 const STILL_RECORDED =
   'another Quorum Lab process is still recording this run, and this is its state when you opened it. Open the file again to see newer events.';
 
+/** Edits the bookmarks of a live run through its recorder. Returns undefined for any other run. */
+type LiveBookmarkWriter = (runId: RunId, change: BookmarkChange) => Promise<void> | undefined;
+
+/** The file from which a trace was copied. An upload has none. */
+interface TraceOrigin {
+  readonly file: string;
+  readonly fingerprint: ReturnType<typeof readFileSizeAndMtime>;
+}
+
 export class SavedRuns {
   readonly #root: DataRoot;
   readonly #reaper: ChildProcessReaper;
@@ -43,10 +60,21 @@ export class SavedRuns {
   readonly #copies: TraceCopyProgressTracker;
   /** The runs whose recovery failed when their readers were opened, for example on a full disk. */
   readonly #unrecovered = new Set<RunId>();
+  readonly #bookmarkLive: LiveBookmarkWriter;
+  readonly #merges = new Map<RunId, NoteMerge>();
+  /** Settles after the last change of any notes. A note that was written while its trace is replaced would be lost. */
+  #lastChange: Promise<unknown> = Promise.resolve();
+  #hiddenCopies: Promise<void> | undefined;
   readonly recordings: RecordingRegistry;
 
   /** @param changed Called when the list of runs changes, or a copy or verification advances. */
-  constructor(root: DataRoot, reaper: ChildProcessReaper, changed: () => void = () => undefined) {
+  constructor(
+    root: DataRoot,
+    reaper: ChildProcessReaper,
+    changed: () => void = () => undefined,
+    bookmarkLive: LiveBookmarkWriter = () => undefined,
+  ) {
+    this.#bookmarkLive = bookmarkLive;
     this.#root = root;
     this.#reaper = reaper;
     this.#changed = changed;
@@ -67,6 +95,11 @@ export class SavedRuns {
   /** The traces that are being copied into the data folder. */
   get incoming(): TraceCopyInProgress[] {
     return this.#copies.list;
+  }
+
+  /** Returns what changed when the user last opened another copy of the run. */
+  lastMerge(runId: RunId): NoteMerge | undefined {
+    return this.#merges.get(runId);
   }
 
   folderOf(runId: RunId): string {
@@ -117,6 +150,7 @@ export class SavedRuns {
     except: ReadonlySet<RunId>,
     progress?: (done: number, total: number) => void,
   ): Promise<RunSummary[]> {
+    await (this.#hiddenCopies ??= this.#mergeHiddenCopies());
     const own = readdirSync(this.#root.runs).filter((runId) =>
       existsSync(getTraceFilePath(this.folderOf(runId))),
     );
@@ -192,8 +226,8 @@ export class SavedRuns {
   }
 
   /**
-   * Opens any local trace file. An external one is first copied into the data folder. Rejects with a
-   * user-facing message if it cannot be opened.
+   * Opens any local trace file. An external one is first copied into the data folder, or merged with the copy
+   * that is there. Rejects with a user-facing message if it cannot be opened.
    */
   async openFile(file: string): Promise<RunSummary> {
     const absolute = path.resolve(file);
@@ -202,24 +236,23 @@ export class SavedRuns {
     await this.recordings.finish(absolute, this.#reaper);
     const known = this.#catalogue.runFrom(absolute);
     if (known !== undefined) this.#readers.resetLimitViolations(known);
-    if (known !== undefined && this.#foreign.has(known)) return this.summary(known);
-    const original = readFileSizeAndMtime(absolute);
+    if (known !== undefined && this.#isForeign(known)) {
+      this.#merges.set(known, { id: randomUUID(), added: 0, changed: 0, removed: 0 });
+      return this.summary(known);
+    }
+    const fingerprint = readFileSizeAndMtime(absolute);
     const incoming = await this.#copies.show(path.basename(absolute), (progress) =>
       this.#foreign.take(absolute, progress),
     );
-    return this.#settle(incoming, absolute, absolute, original);
+    return this.#settle(incoming, absolute, { file: absolute, fingerprint });
   }
 
   /**
-   * Edits the bookmarks of a finished trace. For an external trace, only the private copy changes. Rejects
-   * with a user-facing message on failure.
+   * Edits the bookmarks of a trace. For an external trace, only the private copy changes. Rejects with a
+   * user-facing message on failure.
    */
-  async bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
-    // Query first, so that an interrupted trace is recovered and an invalid file is rejected before any
-    // write.
-    await this.query(runId, 'bookmarks', {});
-    await writeBookmark(await this.writableTrace(runId), runId, change, this.#reaper);
-    this.#readers.forget(runId);
+  bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
+    return this.#inTurn(() => this.#bookmark(runId, change));
   }
 
   /** Receives an uploaded trace. `ofBytes` is the expected size, or 0 if unknown. */
@@ -239,7 +272,7 @@ export class SavedRuns {
         throw error;
       }),
     );
-    return this.#settle(incoming, name, undefined, undefined);
+    return this.#settle(incoming, name);
   }
 
   /** Returns the folders in the data folder that hold a run's files. */
@@ -258,6 +291,7 @@ export class SavedRuns {
     return this.#whileClosed(runId, async () => {
       await discard();
       this.#catalogue.drop(runId);
+      this.#merges.delete(runId);
     });
   }
 
@@ -349,41 +383,92 @@ export class SavedRuns {
     if (fileNeedsMigration(file)) await migrateTrace(await this.#foreign.unshared(file), name, this.#reaper);
   }
 
-  /**
-   * Reads the run id from a trace in the staging folder, and moves the trace to its final folder. A trace
-   * that cannot be opened is removed.
-   */
-  async #settle(
-    incoming: StagedTrace,
-    name: string,
-    file: string | undefined,
-    original: ReturnType<typeof readFileSizeAndMtime>,
-  ): Promise<RunSummary> {
+  /** Adds a trace in the staging folder to the saved runs, or merges it with the copy that they have. */
+  async #settle(incoming: StagedTrace, name: string, origin?: TraceOrigin): Promise<RunSummary> {
+    const ask = async <Q extends 'info' | 'noteHistory'>(query: Q): Promise<QueryResult<Q>> => {
+      const reader = await TraceReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
+      return reader.query(query, {} as QueryParams<Q>).finally(() => reader.close());
+    };
     try {
       await this.#unpackIfNeeded(incoming.file, name);
       await this.#migrateIfNeeded(incoming.file, name);
-      const reader = await TraceReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
-      let summary: RunSummary;
-      try {
-        summary = summarizeRun(await reader.query('info', {}));
-      } finally {
-        await reader.close();
-      }
-      const { runId } = summary;
-      // The trace is a copy of a run that was recorded on this machine. Use the original run, which has more
-      // information.
-      if (existsSync(getTraceFilePath(this.folderOf(runId)))) return await this.summary(runId);
-      return await this.#whileClosed(runId, () => {
-        this.#readers.resetLimitViolations(runId);
-        const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
-        this.#catalogue.addExternal(runId, file, original);
-        if (summary.status !== 'recording') this.#catalogue.remember(summary, settled);
-        this.#verifications.enqueue(runId, settled);
-        return this.#withStatus(this.#catalogue.annotate(summary));
+      const info = await ask('info');
+      const { runId } = info;
+      return await this.#inTurn(async () => {
+        const stored = await this.#readStored(runId);
+        const install = (): Promise<RunSummary> => this.#install(incoming, summarizeRun(info), origin);
+        // A run that was recorded here has more than its trace, so no copy replaces it.
+        const isOwn = this.has(runId) && !this.#isForeign(runId);
+        if (stored === undefined) return isOwn ? this.summary(runId) : install();
+        const notes = checkNotes(await ask('noteHistory'), name);
+        const isDamaged = this.#verification(runId).state === 'damaged';
+        const isReplaced = !isOwn && (isDamaged || addsEvents(info, stored.info));
+        const change = isReplaced
+          ? createMergeChange(notes, stored.notes)
+          : createMergeChange(stored.notes, notes);
+        if (change !== undefined && isReplaced)
+          await writeBookmark(await this.#foreign.unshared(incoming.file), runId, change, this.#reaper);
+        else if (change !== undefined) await this.#bookmark(runId, change);
+        const summary = await (isReplaced ? install() : this.summary(runId));
+        this.#merges.set(runId, { id: randomUUID(), ...countMergedNotes(stored.notes, notes) });
+        return summary;
       });
     } finally {
       this.#foreign.discard(incoming);
     }
+  }
+
+  /** Returns undefined if the run is not saved, or cannot be read. */
+  async #readStored(runId: RunId): Promise<{ info: TraceInfo; notes: NoteHistory } | undefined> {
+    if (!this.has(runId)) return undefined;
+    this.#readers.resetLimitViolations(runId);
+    this.#readers.forget(runId);
+    try {
+      return { info: await this.query(runId, 'info', {}), notes: await this.query(runId, 'noteHistory', {}) };
+    } catch {
+      return undefined;
+    }
+  }
+
+  #install(incoming: StagedTrace, summary: RunSummary, origin: TraceOrigin | undefined): Promise<RunSummary> {
+    const { runId } = summary;
+    return this.#whileClosed(runId, () => {
+      this.#readers.resetLimitViolations(runId);
+      const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
+      this.#catalogue.addExternal(runId, origin?.file, origin?.fingerprint);
+      if (summary.status !== 'recording') this.#catalogue.remember(summary, settled);
+      this.#verifications.enqueue(runId, settled);
+      return this.#withStatus(this.#catalogue.annotate(summary));
+    });
+  }
+
+  /** In an older data folder, an imported export can hide the external copy of the same run, and its notes. */
+  async #mergeHiddenCopies(): Promise<void> {
+    for (const runId of this.#foreign.runs().filter((one) => !this.#isForeign(one))) {
+      const file = this.#foreign.fileOf(runId);
+      try {
+        await this.openFile(file);
+        if (this.#merges.has(runId)) moveRunToTrash(path.dirname(file), this.#root.trash);
+      } catch {
+        // The copy stays where it is, for the next start.
+      }
+    }
+  }
+
+  async #bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
+    const live = this.#bookmarkLive(runId, change);
+    if (live !== undefined) return live;
+    // Query first, so that an interrupted trace is recovered and an invalid file is rejected before any
+    // write.
+    await this.query(runId, 'bookmarks', {});
+    await writeBookmark(await this.writableTrace(runId), runId, change, this.#reaper);
+    this.#readers.forget(runId);
+  }
+
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const result = this.#lastChange.then(change);
+    this.#lastChange = result.catch(() => undefined);
+    return result;
   }
 
   #withStatus(summary: RunSummary): RunSummary {

@@ -26,13 +26,23 @@ export class SqlQueryManager {
    *
    * @param find Returns the trace, or rejects with a user-facing message.
    */
-  async run(runId: RunId, sql: string, find: () => Promise<CheckableTrace>): Promise<SqlResult> {
+  async run(
+    runId: RunId,
+    sql: string,
+    rowsMax: number,
+    find: () => Promise<CheckableTrace>,
+  ): Promise<SqlResult> {
     void this.cancel(runId);
     const query: RunningQuery = { runId, aborted: new AbortController() };
     this.#running.add(query);
     try {
       const { file, name, foreign } = await find();
-      const result = runSqlQuery(file, sql, this.#reaper, { name, foreign, signal: query.aborted.signal });
+      const result = runSqlQuery(file, sql, this.#reaper, {
+        name,
+        foreign,
+        rowsMax,
+        signal: query.aborted.signal,
+      });
       query.exit = result;
       return toJsonSqlResult(await result);
     } finally {

@@ -5,6 +5,7 @@ import { readLines, type NumberedLine } from '../../formats/files/lines.ts';
 import { parseJsonObject } from '../lines/line-formats.ts';
 import { isJsonEnvelope, readJsonEnvelope } from './json-envelope.ts';
 import type { LogRecord } from './log-record.ts';
+import { maskRecord } from './mask-record.ts';
 import { joinMultilineValues } from './multiline-values.ts';
 import { readTextRecords } from './text-records.ts';
 import { TEXT_FIELD_NAME } from './unwrap.ts';
@@ -21,11 +22,15 @@ const JOURNAL_ENTRY = /^__CURSOR=|^.*\d ?\S* \[s=[0-9a-f]{32};/;
 const JOURNAL_FIELD = /^([A-Z_][A-Z0-9_]*)=(.*)$/;
 
 /**
- * Yields the records of a file. Null bytes and invalid characters are tolerated.
+ * Yields the records of a file, with their credentials masked. Null bytes and invalid characters are tolerated.
  *
  * @throws ExchangeError if the file cannot be read or is not text.
  */
 export function* readLogRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {
+  for (const record of splitRecords(file, progress)) yield maskRecord(record);
+}
+
+function* splitRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {
   const options = { lineBytesMax: LINE_BYTES_MAX, toleratesDamage: true };
   const head: string[] = [];
   let length = 0;

@@ -1,4 +1,4 @@
-/** Migrates a trace from version 9, 10 or 11. These have the current tables, but found elections, outages and differences between disks by older rules. */
+/** Migrates a trace from version 9, 10 or 11. These have the tables of version 12, but found elections, outages and differences between disks by older rules. */
 import { markElectionsOutdated } from '../coverage-rows.ts';
 import { replaceGroupChanges } from '../group-rows.ts';
 import { markOutages } from '../model/group-outages.ts';

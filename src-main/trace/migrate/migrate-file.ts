@@ -3,6 +3,7 @@ import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { migrateTraceDatabase } from './migrate.ts';
+import { eraseOldLogTexts } from './stored-logs.ts';
 
 /** True if the database is a trace from an earlier version, which must be migrated before it can be read. */
 export function needsMigration(database: SqliteDatabase): boolean {
@@ -19,7 +20,7 @@ export function needsMigration(database: SqliteDatabase): boolean {
 export function migrateTraceFile(file: string): void {
   const database = openDatabase(file);
   try {
-    migrateTraceDatabase(database);
+    if (migrateTraceDatabase(database)) eraseOldLogTexts(database);
   } finally {
     database.close();
   }

@@ -9,6 +9,7 @@ import { SCHEMA_V5, migrateFromVersion5 } from './from-5.ts';
 import { SCHEMA_V7, migrateFromVersion7 } from './from-7.ts';
 import { SCHEMA_V8, migrateFromVersion8 } from './from-8.ts';
 import { migrateFromVersion11 } from './from-11.ts';
+import { SCHEMA_V12, migrateFromVersion12 } from './from-12.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
 /** The schema of each version. A file's statements must match exactly. */
@@ -21,9 +22,10 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [6, SCHEMA_V7],
   [7, SCHEMA_V7],
   [8, SCHEMA_V8],
-  [9, SCHEMA_STATEMENTS],
-  [10, SCHEMA_STATEMENTS],
-  [11, SCHEMA_STATEMENTS],
+  [9, SCHEMA_V12],
+  [10, SCHEMA_V12],
+  [11, SCHEMA_V12],
+  [12, SCHEMA_V12],
   [SCHEMA_VERSION, SCHEMA_STATEMENTS],
 ]);
 
@@ -40,6 +42,7 @@ const MIGRATIONS: ReadonlyMap<number, { step: (database: SqliteDatabase) => void
   [9, { step: migrateFromVersion11, to: 12 }],
   [10, { step: migrateFromVersion11, to: 12 }],
   [11, { step: migrateFromVersion11, to: 12 }],
+  [12, { step: migrateFromVersion12, to: 13 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */

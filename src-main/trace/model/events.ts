@@ -140,6 +140,8 @@ export type ServerWarningKind =
   | 'data-mismatch'
   /** The leader found that `peer` has a higher revision than its own. */
   | 'follower-ahead'
+  /** The nodes have different data, and `peer` may have the only complete copy. Only migrated traces have this kind. */
+  | 'diverged-data'
   /** The node is one of a majority that started again with empty data folders. */
   | 'empty-restart'
   /** etcd refuses all writes, because the data of a node is damaged. */

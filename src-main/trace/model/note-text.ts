@@ -3,6 +3,8 @@ import type { BookmarkRow } from './queries/rows.ts';
 
 type StoredText = Pick<BookmarkRow, 'title' | 'note'>;
 
+/** The limit on the notes of one trace. */
+export const BOOKMARKS_MAX = 1_000;
 /** In UTF-16 code units. It leaves room to edit a note of an earlier version, which had a title and 4,000 more. */
 export const NOTE_LENGTH_MAX = 5_000;
 /** The title of a note whose text was redacted. */

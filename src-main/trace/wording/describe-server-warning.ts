@@ -35,6 +35,7 @@ const WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: 
   'damaged-data': ['damaged data', 'errors about damaged data'],
   'data-mismatch': ['a data mismatch', 'data mismatches'],
   'follower-ahead': ['a higher revision', 'checks that found a higher revision'],
+  'diverged-data': ['different data', 'errors about different data'],
   'empty-restart': ['a start with an empty data folder', 'starts with an empty data folder'],
   'corruption-alarm': ['the corruption alarm', 'errors about the corruption alarm'],
   'failed-start': ['a failed start', 'failed starts'],
@@ -75,6 +76,7 @@ const PEER_WORDS: Partial<Record<ServerWarningKind, string>> = {
   'snapshot-failed': 'to',
   'data-mismatch': 'with',
   'follower-ahead': 'on',
+  'diverged-data': 'on',
   'corruption-alarm': 'for',
   'peer-removed': 'of',
 };

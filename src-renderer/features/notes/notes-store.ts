@@ -8,12 +8,14 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { usePanel } from '../../stores/panels.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { formatCount, formatError } from '../../../src-main/explain/wording/format.ts';
+import { describeMerge } from './describe-merge.ts';
 
 /** A new or edited note that has not been saved to the trace yet. */
 interface NoteDraft {
@@ -21,6 +23,8 @@ interface NoteDraft {
   id: string | null;
   atNs: Nanoseconds;
   text: string;
+  /** The text when the dialog opened. */
+  readonly savedText: string;
   /** The time range to save with a new note, if it is not the visible one. */
   range?: Viewport | undefined;
 }
@@ -44,6 +48,8 @@ export const useNotesStore = defineStore('notes', () => {
   /** `error` holds the last failure to load or change the notes. */
   const { error, attempt } = useActionWithError();
   const busy = ref(false);
+  /** A reload must not repeat the announcement. */
+  const announcedMerge = useSessionState('announced-merge', '');
   const isListOpen = usePanel('bookmarks');
   /** True while the inspector lists the notes. A run without notes has no list. */
   const isListed = computed({
@@ -56,21 +62,32 @@ export const useNotesStore = defineStore('notes', () => {
     if (!runId || !run.info) return;
     try {
       const answer = await run.query('bookmarks', {});
-      if (run.runId === runId) bookmarks.value = answer.bookmarks;
+      if (run.runId !== runId) return;
+      bookmarks.value = answer.bookmarks;
+      announceMerge();
     } catch (cause) {
       if (run.runId === runId) error.value = formatError(cause);
     }
+  }
+
+  function announceMerge(): void {
+    const merge = run.summary?.merge;
+    if (merge === undefined || merge.id === announcedMerge.value) return;
+    announcedMerge.value = merge.id;
+    // A trial or a sample that is opened twice needs no remark.
+    if (notes.value.length > 0 || merge.removed > 0) announcer.announce(describeMerge(merge));
   }
 
   /** Starts a new note, by default at the cursor. */
   function begin(atNs: Nanoseconds = cursor.atNs, range?: Viewport): void {
     cursor.pause();
     error.value = null;
-    draft.value = { id: null, atNs: Math.round(atNs), text: '', range };
+    draft.value = { id: null, atNs: Math.round(atNs), text: '', savedText: '', range };
   }
   function edit(note: BookmarkRow): void {
     error.value = null;
-    draft.value = { id: note.id, atNs: note.atNs, text: getNoteText(note) };
+    const text = getNoteText(note);
+    draft.value = { id: note.id, atNs: note.atNs, text, savedText: text };
   }
   function discard(): void {
     draft.value = null;

@@ -48,6 +48,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     findings: [{}],
     latencies: [{}],
     bookmarks: [{}],
+    noteHistory: [{}],
     stateAt: times.map((atNs) => ({ atNs })),
     logs: times.map((atNs) => ({ atNs, count: 20 })),
     lanes: ranges,

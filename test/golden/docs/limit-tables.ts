@@ -111,7 +111,7 @@ const SQL: Limits = [
   ['Time', `${formatSeconds(SQL_LIMITS.msMax)}, or the value of \`--timeout\``],
   [
     'Rows',
-    `${formatNumber(SQL_LIMITS.rowsMax)}, or the value of \`--limit\`; further rows are left out with a message`,
+    `${formatNumber(SQL_LIMITS.rowsMax)}, or the value of \`--limit\`; further rows are left out with a message. CSV has all rows unless you give \`--limit\``,
   ],
   ['Memory, including sorting and grouping', `${SQL_LIMITS.memoryMibMax} MiB`],
   [

@@ -1,6 +1,6 @@
 /** Asks the lab for its diagnosis of some logs, in this process. */
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
-import { ExchangeError } from '../../../src-main/formats/files/output-file.ts';
+import { ExchangeError } from '../../../src-main/formats/files/exchange-error.ts';
 import type { IncidentSummary } from '../../../src-main/formats/model/incidents.ts';
 import type { TraceInfo } from '../../../src-main/trace/model/queries/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';

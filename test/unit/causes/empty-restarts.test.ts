@@ -1,9 +1,11 @@
 /** Checks etcd members that start without their data, and the member that still has it. */
+import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { listRemedies } from '../../../src-main/explain/remedies/list-remedies.ts';
 import { sortWorstFirst } from '../../../src-main/explain/summary-layout/sort-worst-first.ts';
 import { diagnose } from '../../servers/causes/diagnose.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
+import { diagnose as diagnoseTrace } from '../report/report-helpers.ts';
 import { importLogs, start } from '../server-logs/short-logs.ts';
 import { zapLine } from '../server-logs/zap-lines.ts';
 import { listCauses } from './list-causes.ts';
@@ -137,4 +139,24 @@ it.each([
   const { leaders, verdicts } = await importLogs(folder, logs);
   expect(leaders).toEqual(['c3@2', 'b2@5', 'a1@2']);
   expect(Object.values(verdicts)).not.toContain('violated');
+});
+
+describe('a trace that was imported before the lab knew empty restarts', () => {
+  const summarize = async (name: string) => {
+    const file = await folder.unpacked(
+      path.resolve(import.meta.dirname, `../../golden/traces/${name}.qlab.gz`),
+    );
+    return (await diagnoseTrace(folder, file)).summary;
+  };
+
+  it.each(['v10-follower-ahead', 'v10-empty-restart'])('calls no member damaged: %s', async (name) => {
+    const summary = await summarize(name);
+    expect(summary.headline).toMatch(/^c3 .*may hold the only copy of the data$/);
+    expect(JSON.stringify(summary)).not.toMatch(/damaged/i);
+    expect(listRemedies(summary.incidents)).toEqual([]);
+  });
+
+  it('still finds the damaged member of a cluster that kept its data', async () => {
+    expect((await summarize('v10-damaged-member')).headline).toMatch(/c3 had damaged data$/);
+  });
 });

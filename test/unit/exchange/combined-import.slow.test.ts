@@ -5,7 +5,7 @@ import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import type { ImportOutcome } from '../../../src-main/exchange/exchange-messages.ts';
 import type { ImportedFile } from '../../../src-main/formats/files/input-files.ts';
 import { importTrace } from '../../../src-main/exchange/import.ts';
-import { UnrelatedFilesError } from '../../../src-main/formats/files/output-file.ts';
+import { UnrelatedFilesError } from '../../../src-main/formats/files/exchange-error.ts';
 import { getMeasureCertainty } from '../../../src-main/trace/model/coverage/certainty.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from './exchange-helpers.ts';
 import { etcdLog } from '../server-logs/written-logs.ts';

@@ -15,6 +15,7 @@ import { listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 import { etcdLog } from '../server-logs/written-logs.ts';
+import { dropNoteHistory } from '../../support/drop-note-history.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -59,8 +60,9 @@ describe('coverage', () => {
     const file = folder.file('qlab');
     copyFileSync(logs, file);
     const database = openDatabase(file);
+    dropNoteHistory(database);
     for (const table of listTableNames())
-      if (!getSchemaForVersion(5)?.has(table)) database.exec(`DROP TABLE ${table}`);
+      if (!getSchemaForVersion(5)?.has(table)) database.exec(`DROP TABLE IF EXISTS ${table}`);
     database.exec('DROP TABLE fault; PRAGMA user_version = 5');
     database.exec(getSchemaForVersion(5)?.get('fault') ?? '');
     database.close();

@@ -47,7 +47,7 @@ export class ExchangeFolder {
   /** Exports a trace in the `qlab` format and returns the new file. */
   async copied(
     traceFile: string,
-    more: Partial<Pick<ExportOptions, 'redact' | 'compressed' | 'range'>> = {},
+    more: Partial<Pick<ExportOptions, 'redact' | 'compressed' | 'range' | 'foreign'>> = {},
   ): Promise<string> {
     const out = this.file('qlab');
     const asked = { traceFile, redact: false, out, part: `${out}.part`, force: false, freshId: FRESH_ID };

@@ -116,12 +116,8 @@ describe('a trace exported as a .qlab file', () => {
       force: true,
       freshId: FRESH_ID,
     };
-    await expect(copyTrace({ ...asked, format: 'qlab' }, () => undefined)).rejects.toThrow(
-      'is the trace being exported',
-    );
-    expect(() => exportTrace({ ...asked, format: 'ndjson' }, () => undefined)).toThrow(
-      'is the trace being exported',
-    );
+    await expect(copyTrace({ ...asked, format: 'qlab' }, () => undefined)).rejects.toThrow('is an input');
+    expect(() => exportTrace({ ...asked, format: 'ndjson' }, () => undefined)).toThrow('is an input');
     openTrace(file).close();
   });
 });

@@ -73,6 +73,10 @@ it('an old trace that is hard-linked to its original is migrated in a separate c
 it('a trace is replaced and deleted only after its reader has exited', async () => {
   const [first, second] = [path.join(folder, 'first.qlab'), path.join(folder, 'second.qlab')];
   for (const file of [first, second]) copyFileSync(EARLIER, file);
+  // Only a partial copy is replaced.
+  const database = openDatabase(first);
+  database.exec("UPDATE run SET status = 'truncated'");
+  database.close();
   const { runId, title } = await saved.openFile(first);
   await saved.query(runId, 'info', {});
   await saved.openFile(second);

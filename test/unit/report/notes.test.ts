@@ -153,9 +153,13 @@ it.each(readdirSync(GOLDEN).filter((name) => /^v\d+\.qlab(\.gz)?$/.test(name)))(
     const file = name.endsWith('.gz') ? await folder.unpacked(path.join(GOLDEN, name)) : folder.file('qlab');
     if (!name.endsWith('.gz')) copyFileSync(path.join(GOLDEN, name), file);
     const isFirst = name === 'v1.qlab';
-    if (isFirst)
-      change(file, (database) => database.exec("INSERT INTO bookmark (at_ns, text) VALUES (1, 'Old title')"));
-    else addNote(file, 1, { title: 'Old title', note: 'Old text' });
+    change(file, (database) =>
+      database.exec(
+        isFirst
+          ? "INSERT INTO bookmark (at_ns, text) VALUES (1, 'Old title')"
+          : "INSERT INTO bookmark (id, at_ns, title, note, created_at) VALUES ('old', 1, 'Old title', 'Old text', '')",
+      ),
+    );
     change(file, migrateTraceDatabase);
     const stored = withTrace(file, (trace) => trace.query('bookmarks', {})).bookmarks;
     const notes = await readNotes(file);

@@ -6,7 +6,7 @@ import { formatImportSummary } from '../../../src-main/cli/traces/format-import-
 import { listExportableTables } from '../../../src-main/exchange/csv/csv-format.ts';
 import type { ImportOutcome } from '../../../src-main/exchange/exchange-messages.ts';
 import { importTrace } from '../../../src-main/exchange/import.ts';
-import { ExchangeError } from '../../../src-main/formats/files/output-file.ts';
+import { ExchangeError } from '../../../src-main/formats/files/exchange-error.ts';
 import { copyTrace } from '../../../src-main/exchange/qlab/trace-copy.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { EXPORT_FORMATS, type TextFormat } from '../../../src-main/formats/model/exchange-formats.ts';

@@ -16,6 +16,7 @@ import {
 import type { DescribedSlowdown, Incident, IncidentClaim, Outage, TraceInfo } from '../../../api/index.ts';
 import { isOverload } from '../../../trace/model/load/backlog.ts';
 import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
+import { MEMBER_FAILURES } from '../../causes/member-failures.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
 import { formatWait } from '../../wording/client-wait.ts';
@@ -218,7 +219,7 @@ function formatTrouble(incident: Incident, result: RunResult): string {
   if (cause?.kind === 'diverged-data')
     return cause.warning === 'empty-restart'
       ? `A majority of the ${product ?? 'cluster'} nodes restarted with empty data folders${cause.node === null ? '' : `, and ${cause.node} may hold the only copy of the data`}`
-      : `${cause.node ?? 'A node'} was ahead of its leader, and may hold the only copy of the data`;
+      : `${cause.node ?? 'A node'} ${MEMBER_FAILURES.get(cause.warning ?? 'diverged-data')?.predicate}, and may hold the only copy of the data`;
   if (cause?.warning === 'corruption-alarm')
     return `${formatSubject(result.info)} refused writes${formatBecause([incident], result)}`;
   const failure = cause && incident.faults.length === 0 && formatFailure(cause, { isHedged: true });

@@ -21,6 +21,7 @@ import type { CatchUp, ConsensusCosts, RunMetrics } from './run-metrics.ts';
 import type { NodeLogsSlice } from './log-window.ts';
 import type {
   BookmarkRow,
+  NoteHistory,
   ElectionRow,
   EventDetail,
   FaultRow,
@@ -381,6 +382,7 @@ interface TraceQueries {
   fateCounts: FateTotals;
   /** Returns the bookmarks in time order. */
   bookmarks: { bookmarks: BookmarkRow[] };
+  noteHistory: NoteHistory;
   /**
    * Returns a digest of up to `limit` significant events of one source (such as a node), for comparing two
    * runs (see `run-outline.ts`). The events start after the cursor `after` and no earlier than `fromNs`. If

@@ -183,6 +183,7 @@ export const querySchemas = {
   fates: z.strictObject({ atNs: ns.optional(), operations: z.array(id).max(LISTED_FATES_MAX).optional() }),
   fateCounts: z.strictObject({ atNs: ns.optional() }),
   bookmarks: nothing,
+  noteHistory: nothing,
   outline: z
     .strictObject({
       source: nodeName.min(1),

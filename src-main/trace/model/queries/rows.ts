@@ -185,8 +185,22 @@ export interface BookmarkRow {
   createdAt: string;
 }
 
+/** One text of a note. `editedAt` tells it from an equal text that the note had before, or has in another copy. */
+export interface NoteVersion extends BookmarkRow {
+  /** In ISO 8601 format. Null for the first text. */
+  editedAt: string | null;
+}
+
+/** What two copies of a trace need to merge their notes. */
+export interface NoteHistory {
+  notes: NoteVersion[];
+  /** The hashes of the texts that a user has replaced or deleted. */
+  replaced: string[];
+}
+
 /** An edit to the bookmarks of a trace. */
 export type BookmarkChange =
   | { kind: 'add'; bookmark: BookmarkRow }
-  | { kind: 'change'; id: string; title: string; note: string }
-  | { kind: 'remove'; id: string };
+  | { kind: 'change'; id: string; title: string; note: string; editedAt: string }
+  | { kind: 'remove'; id: string }
+  | { kind: 'merge'; other: NoteHistory };

@@ -6,13 +6,16 @@ export const SQL_LIMITS = {
   charsMax: 20_000,
   /** The wall-clock time of the query, without the time to open the trace. The CLI can change it. */
   msMax: 10_000,
-  /** Later rows are left out. The CLI can change it. */
+  /** Later rows are left out, except in CSV. The CLI can change it. */
   rowsMax: 10_000,
   /** The memory that the query may add to its process. */
   memoryMibMax: 512,
   valueMibMax: 1,
   resultMibMax: 64,
 } as const;
+
+/** The row limit of an export. The other limits then make the query fail instead of cutting its result. */
+export const SQL_ALL_ROWS = Number.MAX_SAFE_INTEGER;
 
 /** A value that JSON can carry. A blob is text in the form `x'00ff'`. */
 type SqlValue = string | number | null;

@@ -4,7 +4,7 @@ import type { QueryResult, QueryName, QueryParams } from '../../model/queries/qu
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { queryBallot } from './paxos/ballot.ts';
 import { queryBallots } from './paxos/ballots.ts';
-import { queryBookmarks } from './bookmarks.ts';
+import { queryBookmarks, readNoteHistory } from './bookmarks.ts';
 import { queryCausalChain } from './events/chain.ts';
 import { queryStateChanges } from './events/changes.ts';
 import { queryCasMismatches, queryClientImpact } from './clients/client-impact.ts';
@@ -100,6 +100,7 @@ export const queryHandlers: {
   ballot: queryBallot,
   ballots: queryBallots,
   bookmarks: queryBookmarks,
+  noteHistory: (trace) => readNoteHistory(trace.database),
   outline: querySignificantEvents,
   logs: queryLogs,
 };

@@ -41,9 +41,9 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
   coverage: {
     says: 'One row per aspect of the run, stating how completely the trace records that aspect. See [Coverage](checks.md#what-does-a-trace-record).',
     columns: {
-      aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')}, \`times\`, \`alignment\`, \`clusterSize\`, \`subject\`, \`excludedRules\` or \`elections\``,
+      aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')}, \`times\`, \`alignment\`, \`clusterSize\`, \`subject\`, \`excludedRules\`, \`elections\` or \`origin\``,
       extent:
-        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `clusterSize`, which is present only if server logs do not show the number of members: `at-least`, or `unknown` if a server may be listed twice; for `subject`, which is present only for your own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons; for `elections`, which is present only if damage kept a migration from recomputing them: `outdated`',
+        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `clusterSize`, which is present only if server logs do not show the number of members: `at-least`, or `unknown` if a server may be listed twice; for `subject`, which is present only for your own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons; for `elections`, which is present only if damage kept a migration from recomputing them: `outdated`; for `origin`, which is present only if the trace was imported from ndjson: `import`',
     },
   },
   event: {
@@ -203,6 +203,13 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       from_ns: 'the start of the time range that was visible; `to_ns` is its end',
       to_ns: '',
       created_at: 'ISO 8601',
+      edited_at: 'ISO 8601; null if the note still has its first text',
+    },
+  },
+  replaced_note: {
+    says: 'One row per text of a note that a user has replaced or deleted, so that it does not return when [notes are merged](sharing.md#exchange-notes).',
+    columns: {
+      hash: 'the SHA-256 of the JSON array of `created_at`, `edited_at`, `at_ns`, `title` and `note`',
     },
   },
   keyframe: {
