@@ -8,6 +8,8 @@ export type CsvCell = string | number | bigint | null;
  * escaped, because their text is untrusted.
  */
 const FORMULA = /^[=+@\t\r-](?!$)/;
+/** Values are stored as text, and a query can return a number as text. A spreadsheet computes nothing from it. */
+const NEGATIVE_NUMBER = /^-(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 
 /** Formats one row, including the line ending. */
 export function formatCsvRow(cells: readonly CsvCell[]): string {
@@ -30,6 +32,6 @@ export function toTerminalSafeCsv(text: string): string {
 
 function csvField(cell: CsvCell): string {
   if (typeof cell !== 'string') return cell === null ? '' : String(cell);
-  const text = FORMULA.test(cell) ? `'${cell}` : cell;
+  const text = FORMULA.test(cell) && !NEGATIVE_NUMBER.test(cell) ? `'${cell}` : cell;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -55,7 +55,7 @@ const field = useTemplateRef('field');
 
 <template>
   <LearnPage>
-    <template v-if="course.students.length > 0">
+    <template v-if="course.hasTable">
       <ErrorMessage v-for="problem in problems" :key="problem" class="error-text mb-3" :text="problem" />
       <GroupResults @add="field?.click()" />
     </template>
@@ -127,7 +127,7 @@ const field = useTemplateRef('field');
       multiple
       accept=".yaml,.yml,.json"
       aria-label="Exercise pack or results files"
-      @choose="library.openFiles($event)"
+      @choose="library.openFiles($event, true)"
     />
   </LearnPage>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { refDebounced } from '@vueuse/core';
-import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
+import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { formatMilliseconds, toFileStem } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import { downloadTable } from '../components/charts/download-table.ts';
@@ -9,7 +9,6 @@ import CommandButton from '../components/CommandButton.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { useQueryStore } from '../features/query/query-store.ts';
 import QueryLibrary from '../features/query/QueryLibrary.vue';
-import { toChartTable } from '../features/query/result.ts';
 import ResultChart from '../features/query/ResultChart.vue';
 import ResultTable from '../features/query/ResultTable.vue';
 import SqlEditor from '../features/query/SqlEditor.vue';
@@ -25,6 +24,8 @@ const run = useRunStore();
 const view = useViewStore();
 const query = useQueryStore();
 const { attempt } = useActionWithError();
+const exporting = useActionWithError();
+const isExporting = ref(false);
 const showsLibrary = usePanel('sql-library', true);
 const editor = useTemplateRef('editor');
 const file = computed(() => toFileStem(run.summary?.title ?? 'trace'));
@@ -42,6 +43,16 @@ const status = computed(() => {
 });
 
 watch(() => run.runId, query.describe, { immediate: true });
+
+async function exportRows(): Promise<void> {
+  isExporting.value = true;
+  const stem = `${file.value}-query`;
+  downloadTable(stem, await query.loadAllRows().finally(() => (isExporting.value = false)));
+}
+watch(
+  () => query.result,
+  () => (exporting.error.value = null),
+);
 
 const hasRows = computed(() => query.result !== null && !query.error);
 const hasResult = (): true | string => query.result !== null || 'run a query first.';
@@ -82,8 +93,8 @@ onUnmounted(
       title: 'SQL: export the result as CSV',
       group: 'View',
       keys: [],
-      when: hasResult,
-      run: () => query.result && downloadTable(`${file.value}-query`, toChartTable(query.result)),
+      when: () => (isExporting.value ? 'an export is in progress.' : hasResult()),
+      run: () => exporting.attempt(exportRows),
     },
   ]),
 );
@@ -122,6 +133,11 @@ onUnmounted(
         <span class="min-w-0 flex-1 text-t2" role="status" data-testid="query-status">{{ status }}</span>
         <CommandButton v-if="hasRows" command="query.export">Export CSV</CommandButton>
       </div>
+      <ErrorMessage
+        v-if="exporting.error.value"
+        class="error-text m-3"
+        :text="`Nothing was exported. ${exporting.error.value}`"
+      />
       <ErrorMessage v-if="query.error" class="error-text m-3" :text="query.error" />
       <p v-else-if="query.result === null" class="p-3 text-t2">
         Choose a preset, or type a query and run it.

@@ -2,7 +2,7 @@
 import { isCasMismatch } from '../../formats/history/history-line.ts';
 import type { HistoryOp } from '../../formats/history/history-line.ts';
 import { resolveHistoryFiles, readHistoryOps } from '../../formats/history/history-source.ts';
-import { ExchangeError } from '../../formats/files/output-file.ts';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import {
   isClientOp,
   InvocationMatcher,

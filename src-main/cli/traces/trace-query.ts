@@ -5,7 +5,13 @@ import { parseDuration } from '../../text/parse-duration.ts';
 import { addBomIfNeeded, formatCsvRow } from '../../text/csv.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { runSqlQuery } from '../../trace-tasks/sql-query.ts';
-import { toJsonSqlResult, type ExactSqlValue, type SqlResult } from '../../trace/model/queries/sql.ts';
+import {
+  SQL_ALL_ROWS,
+  SQL_LIMITS,
+  toJsonSqlResult,
+  type ExactSqlValue,
+  type SqlResult,
+} from '../../trace/model/queries/sql.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import {
   escapeControlCharacters,
@@ -21,7 +27,7 @@ import { QUERY_ROWS_MAX } from '../definitions/constants.ts';
 import { formatTextTable } from '../table.ts';
 
 interface QueryFlags {
-  limit: string;
+  limit?: string;
   timeout: string;
   format: 'table' | 'csv';
   json?: boolean;
@@ -39,7 +45,9 @@ export function queryTrace(file: string, sql: string, flags: QueryFlags): Promis
 async function query(file: string, sql: string, flags: QueryFlags, signal: AbortSignal): Promise<number> {
   if (flags.format === 'csv' && flags.json)
     throw new UsageError('--format csv and --json cannot be combined. Choose one.');
-  const rowsMax = parseIntegerFlag('--limit', flags.limit, 1, QUERY_ROWS_MAX);
+  const defaultRows = flags.format === 'csv' ? SQL_ALL_ROWS : SQL_LIMITS.rowsMax;
+  const rowsMax =
+    flags.limit === undefined ? defaultRows : parseIntegerFlag('--limit', flags.limit, 1, QUERY_ROWS_MAX);
   const msMax = parseDuration(flags.timeout);
   if (msMax === undefined || msMax < 1 || msMax > TIMEOUT_MS_MAX)
     throw new UsageError(`--timeout must be a duration from 1ms to 1h, such as 30s, not "${flags.timeout}".`);

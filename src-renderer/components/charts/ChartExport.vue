@@ -51,9 +51,9 @@ function openFigure(): void {
   exported.value = props.figures?.() ?? [];
   figureOpen.value = true;
 }
-async function saveRaw(): Promise<void> {
+async function save(name: string, load = props.table.loadWhole): Promise<void> {
   try {
-    if (props.raw) downloadTable(`${stem.value}-trials`, await props.raw());
+    downloadTable(name, (await load?.()) ?? props.table);
   } catch (cause) {
     announcer.announceError(formatError(cause));
   }
@@ -76,14 +76,10 @@ async function saveRaw(): Promise<void> {
         <DropdownMenuItem class="menu-item" :disabled="!figures" @select="openFigure">
           Figure… <span class="text-t2">PDF, SVG or PNG</span>
         </DropdownMenuItem>
-        <DropdownMenuItem
-          class="menu-item"
-          :disabled="table.rows.length === 0"
-          @select="downloadTable(stem, table)"
-        >
+        <DropdownMenuItem class="menu-item" :disabled="table.rows.length === 0" @select="save(stem)">
           CSV <span class="text-t2">chart data</span>
         </DropdownMenuItem>
-        <DropdownMenuItem v-if="raw" class="menu-item" @select="saveRaw">
+        <DropdownMenuItem v-if="raw" class="menu-item" @select="save(`${stem}-trials`, raw)">
           CSV <span class="text-t2">all trials</span>
         </DropdownMenuItem>
         <DropdownMenuItem class="menu-item" @select="sqlOpen = true">

@@ -21,6 +21,8 @@ interface TableRow {
 export interface ChartTable {
   readonly columns: readonly TableColumn[];
   readonly rows: readonly TableRow[];
+  /** Loads the table for an export, if `rows` may be only the first ones. */
+  readonly loadWhole?: () => Promise<ChartTable>;
 }
 
 export function formatCell(cell: string | number | null, column: TableColumn | undefined): string {

@@ -10,6 +10,8 @@ import {
   buildStudentResultRows,
 } from '../../../src-main/api/index.ts';
 import type { StudentResultRow } from '../../../src-main/api/index.ts';
+import { pluralize } from '../../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 import ClassAnswers from './ClassAnswers.vue';
 import { useCourseStore } from './course-store.ts';
 
@@ -100,6 +102,17 @@ function describeRow({
       <button type="button" class="button" @click="course.saveTable()">Save as CSV</button>
       <button type="button" class="button" @click="course.dismissTable()">Close</button>
     </div>
+    <section
+      v-if="course.unreadable.length > 0"
+      class="mb-2 border-l-2 border-fault pl-3"
+      aria-labelledby="unreadable-results"
+    >
+      <h2 id="unreadable-results" class="font-semibold">
+        {{ pluralize(course.unreadable.length, 'file') }} could not be read, and
+        {{ course.unreadable.length === 1 ? 'is' : 'are' }} missing from the table
+      </h2>
+      <ErrorMessage v-for="(problem, at) in course.unreadable" :key="at" :text="problem" />
+    </section>
     <p v-for="note in course.notes" :key="note" class="mb-1 border-l-2 border-fault pl-3">{{ note }}</p>
     <div class="overflow-x-auto" tabindex="0" role="group" aria-label="Results, one row per seat">
       <table class="table-plain">

@@ -7,6 +7,7 @@ import {
   addBomIfNeeded,
   MAX_EXERCISE_FILE_CHARS,
   readDeclaredFormat,
+  readIntendedFormat,
 } from '../../../src-main/api/index.ts';
 import type {
   BrowserFile,
@@ -14,6 +15,7 @@ import type {
   StudentResultRow,
   StudentSubmission,
 } from '../../../src-main/api/index.ts';
+import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -22,6 +24,8 @@ import { useViewStore } from '../../stores/view.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
+
+const RESULTS_FORMAT = 'quorum-lab/exercise-results';
 
 /**
  * Holds the current course of exercises, the results of this computer's user, and the results that a teacher
@@ -32,6 +36,9 @@ export const useCourseStore = defineStore('course', () => {
   const announcer = useAnnouncer();
   const course = shallowRef<CourseSummary | null>(null);
   const students = useSessionState<readonly StudentSubmission[]>('class-results', []);
+  /** The files that were given as results, but could not be read. Each student may be missing from the table. */
+  const unreadable = useSessionState<readonly string[]>('unreadable-results', []);
+  const hasTable = computed(() => students.value.length + unreadable.value.length > 0);
   const { error, attempt: tried } = useActionWithError();
 
   const exercises = computed(() => course.value?.exercises ?? []);
@@ -70,8 +77,7 @@ export const useCourseStore = defineStore('course', () => {
   function open(file: string, text: string): Promise<boolean> {
     return tried(async () => {
       course.value = await bridge.call('openCourse', { file, text });
-      if (students.value.length > 0)
-        announcer.announce(`Opened ${file}. Close Group results to see its exercises.`);
+      if (hasTable.value) announcer.announce(`Opened ${file}. Close Group results to see its exercises.`);
     });
   }
 
@@ -120,12 +126,41 @@ export const useCourseStore = defineStore('course', () => {
     });
   }
 
-  /** Adds a student's results file to the class results table. */
-  function gather(file: string, text: string): Promise<boolean> {
-    return tried(async () => {
-      const { student } = await bridge.call('readResults', { file, text });
+  /**
+   * Adds students' results to the class table, and returns the files that are left to open. A damaged file may not show
+   * its format, so every JSON file counts if one of them has results.
+   *
+   * @param areResults True if the user was asked for results. Every file except YAML then counts.
+   */
+  async function gather(files: readonly BrowserFile[], areResults: boolean): Promise<readonly BrowserFile[]> {
+    const candidates = files.filter(({ name }) =>
+      areResults ? !/\.ya?ml$/i.test(name) : /\.json$/i.test(name),
+    );
+    const formats = await Promise.all(
+      candidates.map((file) => readResultsFile(file).then(readIntendedFormat, () => undefined)),
+    );
+    const isShown = hasTable.value && useViewStore().name === 'exercises';
+    if (!areResults && !isShown && !formats.includes(RESULTS_FORMAT)) return files;
+    const taken = candidates.filter((_, at) => [RESULTS_FORMAT, undefined].includes(formats[at]));
+    for (const file of taken) await addResults(file);
+    return files.filter((file) => !taken.includes(file));
+  }
+
+  async function addResults(file: BrowserFile): Promise<void> {
+    useViewStore().show('exercises');
+    try {
+      const { student } = await bridge.call('readResults', {
+        file: file.name,
+        text: await readResultsFile(file),
+      });
       students.value = [...students.value, student];
-    });
+    } catch (cause) {
+      const problem = formatError(cause);
+      unreadable.value = [
+        ...unreadable.value,
+        problem.includes(file.name) ? problem : `${file.name}: ${problem}`,
+      ];
+    }
   }
 
   function saveTable(): void {
@@ -137,6 +172,7 @@ export const useCourseStore = defineStore('course', () => {
 
   function dismissTable(): void {
     students.value = [];
+    unreadable.value = [];
   }
 
   function nextGroup(): Promise<boolean> {
@@ -153,6 +189,8 @@ export const useCourseStore = defineStore('course', () => {
     isPackOpen,
     suggestsTour,
     students,
+    unreadable,
+    hasTable,
     rows,
     orderedRows,
     isHandInDue,
@@ -166,8 +204,14 @@ export const useCourseStore = defineStore('course', () => {
     openPackDialog,
     handIn,
     gather,
+    addResults,
     saveTable,
     dismissTable,
     nextGroup,
   };
 });
+
+async function readResultsFile(file: BrowserFile): Promise<string> {
+  if (file.size > MAX_EXERCISE_FILE_CHARS) throw new Error(`${file.name} is too large for a results file.`);
+  return readTextFile(file);
+}

@@ -11,6 +11,7 @@ import {
   describeResultChart,
   type ChartChoice,
 } from './chart-data.ts';
+import { useQueryStore } from './query-store.ts';
 import { findNumericColumns, toChartTable, type ResultRows } from './result.ts';
 import SeriesChart from './SeriesChart.vue';
 
@@ -18,13 +19,14 @@ import SeriesChart from './SeriesChart.vue';
 const props = defineProps<{ result: ResultRows & { isTruncated: boolean }; sql: string; file: string }>();
 const choice = defineModel<ChartChoice>({ required: true });
 
+const query = useQueryStore();
 const appearance = useAppearanceStore();
 const numeric = computed(() => findNumericColumns(props.result));
 const kind = computed(() => (numeric.value[choice.value.x] ? choice.value.kind : 'bar'));
 const applied = computed(() => ({ ...choice.value, kind: kind.value }));
 const data = computed(() => buildChartData(props.result, applied.value));
 const chart = computed(() => describeResultChart(props.result, applied.value, data.value, appearance.tokens));
-const table = computed(() => toChartTable(props.result));
+const table = computed(() => ({ ...toChartTable(props.result), loadWhole: query.loadAllRows }));
 const legend = computed(() =>
   choice.value.series === null ? [] : chart.value.series.map(({ label: name, colour }) => ({ name, colour })),
 );

@@ -12,6 +12,8 @@ import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { suggestChart, type ChartChoice } from './chart-data.ts';
 import { addToHistory, parseHistory, serializeHistory } from './query-history.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
+import type { ChartTable } from '../../components/charts/chart-table.ts';
+import { toChartTable } from './result.ts';
 import type { RowTarget } from './row-target.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
@@ -83,6 +85,16 @@ export const useQueryStore = defineStore('query', () => {
     pending.value = null;
   }
 
+  /** Returns every row of the shown result. If the table has only the first ones, it runs the query again. */
+  async function loadAllRows(): Promise<ChartTable> {
+    const { runId } = run;
+    const shown = result.value;
+    if (runId === null || shown === null) throw new Error('Run a query first.');
+    return toChartTable(
+      shown.isTruncated ? await bridge.call('runSql', { runId, sql: shown.sql, allRows: true }) : shown,
+    );
+  }
+
   async function cancel(): Promise<void> {
     const own = pending.value;
     if (own === null) return;
@@ -130,6 +142,7 @@ export const useQueryStore = defineStore('query', () => {
     chart,
     describe,
     execute,
+    loadAllRows,
     cancel,
     showOnTimeline,
   };

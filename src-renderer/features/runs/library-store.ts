@@ -178,8 +178,11 @@ export const useRunLibraryStore = defineStore('library', () => {
   /**
    * Opens dropped or selected files. Files that may be server logs are imported together as one run, and the
    * others are opened one by one. YAML files come last, because a tour needs its trace.
+   *
+   * @param areResults True if the user was asked for packs and students' results.
    */
-  async function openFiles(files: readonly BrowserFile[]): Promise<void> {
+  async function openFiles(given: readonly BrowserFile[], areResults = false): Promise<void> {
+    const files = await course.gather(given, areResults);
     // Buttons are disabled during another action, but files can be dropped at any time.
     while (busy.value !== null) await until(busy).toBeNull();
     const together = selectFilesOfOneRun(files);
@@ -219,8 +222,7 @@ export const useRunLibraryStore = defineStore('library', () => {
           await course.open(file.name, read);
           return;
         case 'quorum-lab/exercise-results':
-          view.show('exercises');
-          await course.gather(file.name, read);
+          await course.addResults(file);
           return;
         default:
           if (isYaml) return experiments.addFile(file);
