@@ -19,6 +19,7 @@ let host: ChildProcess;
 let port: number;
 let token: string;
 let cookie: string;
+let secret: string;
 
 function serve(...args: string[]): ChildProcess {
   return spawn(process.execPath, [cli, 'serve', ...args], {
@@ -69,8 +70,8 @@ function ask(
   });
 }
 
-const webSocket = (headers: Record<string, string>) =>
-  ask('GET', '/api', {
+const webSocket = (headers: Record<string, string>, given = secret) =>
+  ask('GET', `/api?secret=${given}`, {
     connection: 'Upgrade',
     upgrade: 'websocket',
     'sec-websocket-version': '13',
@@ -109,6 +110,8 @@ describe('the browser host', () => {
     expect(set).toMatch(/^quorum-lab-\d+=[\w-]{40,}; HttpOnly; SameSite=Strict; Path=\/$/);
     expect(set).toContain(`quorum-lab-${port}=`);
     cookie = set.slice(0, set.indexOf(';'));
+    secret = /'([\w-]{40,})'/.exec(admitted.body)?.[1] ?? '';
+    expect(secret).not.toBe('');
     expect((await ask('GET', `/?token=${token}`)).status).toBe(403);
     const page = await ask('GET', '/', { cookie });
     expect(page.status).toBe(200);
@@ -148,14 +151,31 @@ describe('the browser host', () => {
   it('accepts uploads only from its own page, and names an uploaded file that is not a trace', async () => {
     const origin = `http://127.0.0.1:${port}`;
     const body = 'x'.repeat(500);
-    expect((await ask('POST', '/upload', { origin }, body)).status).toBe(403);
-    expect((await ask('POST', '/upload', { cookie }, body)).status).toBe(403);
-    expect((await ask('POST', '/upload', { cookie, origin: 'http://evil.example' }, body)).status).toBe(403);
-    const refused = await ask('POST', '/upload', { cookie, origin, 'x-file-name': 'my%20notes.txt' }, body);
+    expect((await ask('POST', `/upload?secret=${secret}`, { origin }, body)).status).toBe(403);
+    expect((await ask('POST', `/upload?secret=${secret}`, { cookie }, body)).status).toBe(403);
+    expect(
+      (await ask('POST', `/upload?secret=${secret}`, { cookie, origin: 'http://evil.example' }, body)).status,
+    ).toBe(403);
+    const refused = await ask(
+      'POST',
+      `/upload?secret=${secret}`,
+      { cookie, origin, 'x-file-name': 'my%20notes.txt' },
+      body,
+    );
     expect(JSON.parse(refused.body)).toMatchObject({
       error: expect.stringMatching(/^my notes\.txt is not a trace/) as string,
     });
     expect((await ask('DELETE', '/', { cookie })).status).toBe(405);
+  });
+
+  it('is of no use to a server on another port, which gets the cookie from the browser', async () => {
+    const stolen = { cookie, origin: `http://127.0.0.1:${port}` };
+    for (const guess of ['', cookie.split('=')[1], token]) {
+      expect((await webSocket(stolen, guess)).status).toBe(403);
+      expect((await ask('POST', `/upload?secret=${guess}`, stolen, 'x')).status).toBe(403);
+    }
+    for (const place of ['/', '/?token=', `/?token=${token}`])
+      expect(JSON.stringify(await ask('GET', place, stolen))).not.toContain(secret);
   });
 
   it('keeps running when a connection is reset while it is being rejected', async () => {

@@ -99,6 +99,7 @@ inAnyWindow('an exercise', (open) => {
     await expectFewControls(page);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'exercise-wrong-target');
+    await window.resize(1366, 768);
     await press(page, 'Undo the fault');
     await expectInstruction(page, 'Click the leader (the node with the star), then choose Kill.');
     await page.locator(`button${NODES.down}`).waitFor({ state: 'detached', timeout: WAIT_MS });
@@ -297,6 +298,14 @@ inEveryWindow('exercise packs and results', (open) => {
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
     await table.getByText('was submitted from several seats').waitFor();
     await table.getByRole('cell', { name: '1 of 1' }).waitFor();
+    await giveFiles(page, {
+      'cut.json': serializeStudentResults({ ...saved, seat: 'C' }).slice(0, 60),
+      'empty.json': '',
+      'last.json': serializeStudentResults({ ...saved, seat: 'D', name: 'Di' }),
+    });
+    await table.getByRole('cell', { name: 'Di', exact: true }).waitFor();
+    const unreadable = table.getByRole('region', { name: /^2 files could not be read/ });
+    for (const file of ['cut.json', 'empty.json']) await unreadable.getByText(file).waitFor();
     await expect.poll(() => table.textContent()).not.toMatch(/Guessed|Understood/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'group-results');

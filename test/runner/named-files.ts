@@ -107,6 +107,7 @@ export const HEAVY = [
   'scenarios/language/suggestions',
   'scenarios/recovery/force-new-cluster',
   'scenarios/rejections',
+  'server-logs/credentials',
   'server-logs/groups',
   'server-logs/import',
   'server-logs/other-warnings',

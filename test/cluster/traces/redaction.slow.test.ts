@@ -1,4 +1,4 @@
-/** Plants a marker in every text that a user supplies, and searches every redacted output for it. */
+/** Plants markers in the texts that a user supplies and in the credentials of logs, and searches every output for them. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -10,6 +10,7 @@ import { applyBookmarkChange } from '../../../src-main/trace/bookmarks.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, FRESH_ID } from '../../unit/exchange/exchange-helpers.ts';
 import { findMarkers } from '../../unit/exchange/redaction-markers.ts';
+import { PLANTED_LOGS } from '../../unit/server-logs/planted-credentials.ts';
 import { HOSTS, STORIES } from '../../unit/server-logs/story-logs.ts';
 import { report } from '../../unit/report/report-helpers.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
@@ -27,9 +28,8 @@ function decode(text: string): string {
   });
 }
 
-/** Returns the markers in each redacted output that has any. */
-async function findLeaks(trace: string): Promise<Record<string, string[]>> {
-  const redact = true;
+/** Returns the markers in each output that has any. */
+async function findLeaks(trace: string, redact = true): Promise<Record<string, string[]>> {
   const outputs = new Map([['qlab', readFileSync(await folder.copied(trace, { redact }), 'latin1')]]);
   for (const format of EXPORT_FORMATS)
     if (format !== 'qlab' && format !== 'csv')
@@ -37,7 +37,8 @@ async function findLeaks(trace: string): Promise<Record<string, string[]>> {
   for (const table of listExportableTables())
     outputs.set(`csv of ${table}`, folder.exported(trace, 'csv', { redact, table }));
   for (const format of REPORT_FORMATS) {
-    const { text, ...summary } = await report(folder, trace, { format, redact, title: 'zqxjrenamed' });
+    const title = redact ? 'zqxjrenamed' : 'Renamed';
+    const { text, ...summary } = await report(folder, trace, { format, redact, title });
     outputs.set(format, decode(text) + JSON.stringify(summary));
   }
   const found = [...outputs].map(([name, text]) => [name, findMarkers(text)] as const);
@@ -169,4 +170,10 @@ steps:
     const text = JSON.stringify({ h_ts: '1', tag: 'raft_trace', msg: { function: 'become_leader', state } });
     await expectNoLeak((await folder.imported(folder.write('zqxjfile', text))).out, 'file');
   });
+});
+
+it.each(Object.entries(PLANTED_LOGS))('no output has a credential from a log of %s', async (_, lines) => {
+  const { out } = await folder.imported(folder.write('log', `${lines.join('\n')}\n`));
+  expect(folder.exported(out, 'ndjson')).toContain('***');
+  expect(await findLeaks(out, false)).toEqual({});
 });

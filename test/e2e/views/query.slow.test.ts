@@ -75,5 +75,11 @@ inAnyWindow('the SQL view', (open) => {
     await expect
       .poll(() => page.getByRole('region', { name: 'History' }).getByRole('listitem').count())
       .toBe(4);
+
+    // The table shows only the first rows.
+    await run('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT -i FROM n LIMIT 25000');
+    await rows.getByRole('cell', { name: /^[-−]1$/ }).waitFor(waiting);
+    await saveDownload(window, () => page.getByRole('button', { name: 'Export CSV' }).click(), file);
+    expect(readFileSync(file, 'utf8').trimEnd().split('\r\n').slice(25_000)).toEqual(['-25000']);
   });
 });

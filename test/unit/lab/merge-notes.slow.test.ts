@@ -179,7 +179,7 @@ it('refuses malformed notes, and leaves the stored ones as they are', async () =
   await ada.add('mine');
   const file = await folder.copied(ada.trace());
   const database = openDatabase(file);
-  database.exec("UPDATE bookmark SET at_ns = 'soon'");
+  database.exec('UPDATE bookmark SET at_ns = -1');
   database.close();
   await expect(ada.open(file)).rejects.toThrow(/^The notes in .* are damaged/);
   expect(await ada.texts()).toEqual(['mine']);
@@ -192,4 +192,26 @@ it('recovers the notes of an external copy that an import of the same run was hi
   expect(await bob.saved.list(new Set())).toHaveLength(1);
   expect(await bob.texts()).toEqual(['hidden']);
   expect(readdirSync(bob.root.foreign)).toEqual([]);
+});
+
+it('merges the stored exports of one run, which are of several versions', async () => {
+  const ada = createUser();
+  const stored = (name: string) => path.join(import.meta.dirname, '../../golden/traces', name);
+  const id = await ada.open(stored('v12.qlab.gz'));
+  await ada.open(stored('export-v4.ndjson'));
+  expect(ada.saved.lastMerge(id)).toMatchObject({ added: 2 });
+  await ada.open(stored('v13.qlab.gz'));
+  expect(ada.saved.lastMerge(id)).toMatchObject({ added: 0, changed: 0, removed: 0 });
+
+  // The stored hashes must still name the texts that were replaced and deleted.
+  const earlier = await folder.unpacked(stored('v13.qlab.gz'));
+  const database = openDatabase(earlier);
+  database.exec(
+    `UPDATE bookmark SET title = 'edited', note = 'edited', edited_at = NULL WHERE note = 'corrected'`,
+  );
+  database.close();
+  await ada.open(earlier);
+  const { notes, replaced } = await ada.saved.query(id, 'noteHistory', {});
+  expect(notes.map(({ note }) => note)).toEqual(['kept', 'corrected']);
+  expect(replaced).toHaveLength(2);
 });

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { TraceQueryFunction } from '../../../src-main/api/index.ts';
 import { loadLiveFates } from '../../../src-main/explain/fates/load-run-fates.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { formatScenario, queryScenario } from '../../outages/simulate-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
@@ -157,6 +158,23 @@ function asLive(ask: TraceQueryFunction, asked: string[]): TraceQueryFunction {
   };
 }
 
+const losePowerAfter = (operations: number) => ({
+  cluster: { nodes: 3 },
+  workload: { clients: 32 },
+  steps: [
+    { lyingDisk: 'all' },
+    { wait: { operations } },
+    { powerLoss: { node: 'all', kept: 0 } },
+    { wait: '3 nodes are down' },
+    { workload: { clients: 0 } },
+    { after: '10s', heal: 'all' },
+    { wait: 'a leader' },
+    { workload: { clients: 2 } },
+    { wait: { operations: 50 } },
+    { end: 'run' },
+  ],
+});
+
 describe('a run under a workload', () => {
   it('counts the writes after the outage', async () => {
     const { headline, facts, fates, fateCounts } = await run('incidents/stalled-leader-fixed');
@@ -167,6 +185,42 @@ describe('a run under a workload', () => {
     );
     expect(fates).toEqual([]);
   });
+
+  it('counts thousands of lost writes', async () => {
+    const [{ counts }, writes] = await queryScenario(losePowerAfter(4_500), 1, async (ask, file) => {
+      const database = openDatabase(file, { readonly: true });
+      const sql = `SELECT sum(early) AS early, sum(early AND ok) AS acknowledged, sum(NOT early AND ok) AS late FROM (
+        SELECT outcome = 'ok' AS ok, invoked_ns < (SELECT min(from_ns) + 5e9 FROM fault WHERE type = 'power-loss') AS early FROM operation)`;
+      const counted = database.prepare(sql).get();
+      database.close();
+      return [await ask('fateCounts', {}), counted];
+    });
+    expect(writes.acknowledged).toBeGreaterThan(4_000);
+    // A write may have been committed just before its client could learn of it.
+    expect(counts.lost).toBeGreaterThanOrEqual(writes.acknowledged);
+    expect(counts.lost + counts.removed + counts['not-stored']).toBe(writes.early);
+    expect(counts).toMatchObject({ committed: writes.late, pending: 0, unknown: 0 });
+  });
+
+  it.each(['fates', 'fateCounts', 'keyMoments', 'backlog'])(
+    'keeps the rest of its summary if the query %s fails',
+    async (failing) => {
+      const [whole, partial] = await queryScenario(losePowerAfter(50), 1, async (ask) => [
+        await loadSummary(ask, null),
+        await loadSummary(
+          (name, params) =>
+            name === failing ? Promise.reject(new Error('It took too long.')) : ask(name, params),
+          null,
+        ),
+      ]);
+      expect(partial.caveats).toEqual([
+        expect.stringMatching(/^This summary lacks .+\. It took too long\.$/),
+        ...whole.caveats,
+      ]);
+      expect(partial.incidents.map(({ title }) => title)).toEqual(whole.incidents.map(({ title }) => title));
+      expect(partial.noWriteLost).not.toBe(true);
+    },
+  );
 
   it('is not counted again at each refresh while it is live', async () => {
     const scenario = {
