@@ -105,7 +105,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   'import and export': {
     files: 'src-main/exchange src-main/formats src-main/lab/files src-renderer/features/exchange',
     tests: `unit/exchange cluster/traces/check-imports cluster/traces/exchange cluster/traces/redaction
-      e2e/exchange`,
+      cluster/overwriting unit/lab/merge-notes e2e/exchange e2e/user-data`,
   },
   'server logs': {
     files: 'src-main/server-logs test/servers/causes/runs',
