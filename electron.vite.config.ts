@@ -8,8 +8,8 @@ import { build, type InlineConfig, type Plugin } from 'vite';
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
 
-/** The oldest Node.js that the npm package supports. Electron includes a newer one. */
-const NODE = 'node22.14';
+/** The lab needs Node.js 26, but the Electron that the tests fall back to includes this version. */
+const NODE = 'node24';
 /** The pages also open in users' own browsers, which can be older than Electron's Chromium. */
 const BROWSER = 'chrome130';
 

@@ -39,7 +39,7 @@ jobs:
     timeout-minutes: 300
     container:
       # The same container as in ci.yml.
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     env:
       CAMPAIGN: ${{ matrix.campaign }}

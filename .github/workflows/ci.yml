@@ -35,7 +35,7 @@ jobs:
     timeout-minutes: 30
     container:
       # Ubuntu ships Chromium only as a snap, which cannot run in a container.
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Chromium renders into shared memory, and a container gets only 64 MB by default.
       options: --init --shm-size=1g
     env:
@@ -92,7 +92,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:

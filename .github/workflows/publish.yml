@@ -20,7 +20,7 @@ jobs:
     steps:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - name: Publish the release's npm package
         env:
           GH_TOKEN: ${{ github.token }}

@@ -20,11 +20,6 @@ import { VERDICT_LABELS } from './verdict-colours.ts';
 import { describeStorageUsage } from '../api/storage.ts';
 import { measureDataFolder } from '../lab/storage/disk-usage.ts';
 
-/**
- * The minimum major version of Node.js. A source checkout runs TypeScript directly, which needs version 24,
- * whereas the installed package is precompiled.
- */
-const NODE_MAJOR_MIN = isSourceCheckout() ? 24 : 22;
 const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
 
@@ -61,16 +56,12 @@ async function examine(): Promise<DiagnosticResult[]> {
 
 function nodeVersion(): DiagnosticResult {
   const isBundled = 'electron' in process.versions;
-  const major = Number(process.versions.node.split('.')[0]);
   return {
     weight: 'needed',
     what: 'Node.js',
-    // A desktop package runs on the Node.js inside its Electron, which the user cannot replace.
-    ok: isBundled || major >= NODE_MAJOR_MIN,
+    // The command does not start on a version that is too old.
+    ok: true,
     found: process.versions.node + (isBundled ? `, included in Electron ${process.versions.electron}` : ''),
-    remedy: isSourceCheckout()
-      ? 'Run commands through npm (npm run -s lab -- …), which provides its own Node.js, or install Node.js 24 or newer.'
-      : 'Install a newer version of Node.js.',
   };
 }
 

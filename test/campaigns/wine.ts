@@ -1,5 +1,5 @@
 /**
- * `npm run campaign -- wine`: installs, builds, tests and uses a clone of the last commit with Windows Node under Wine (Debian's `wine64`, on x64).
+ * `npm run campaign -- wine`: installs, builds, tests and uses a clone of the last commit with Windows Node under Wine 10 (`wine64` of Debian 13, on x64).
  * This exercises the Windows code paths of the lab, Node and SQLite. Wine is not Windows, so a pass does not prove that the lab works there.
  */
 import { writeFileSync } from 'node:fs';
@@ -46,7 +46,6 @@ expect:
   - noFinding: true
 `;
 
-/** The npm scripts would start the clone's own Node 24, so this campaign calls the files behind them. */
 async function installAndBuild(lab: WindowsClone): Promise<void> {
   console.log(`npm ci: ${(await lab.install()).trim()}`);
   await lab.succeed('src-main/desktop/launcher/build.ts');

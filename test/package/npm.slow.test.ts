@@ -131,7 +131,7 @@ describe('the npm package', () => {
 
   it('reports the required version on an older Node.js, and does nothing else', async () => {
     const earlier =
-      "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '20.20.2' } })";
+      "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '24.21.0' } })";
     const args = [
       '--import',
       `data:text/javascript,${encodeURIComponent(earlier)}`,
@@ -143,7 +143,7 @@ describe('the npm package', () => {
       code: 2,
       stdout: '',
       stderr: expect.stringMatching(
-        /^Quorum Lab needs Node\.js 22\.14 or newer, but found 20\.20\.2\. [^\n]+\n$/,
+        /^Quorum Lab needs Node\.js 26 or newer, but found 24\.21\.0\. [^\n]+\n$/,
       ),
     });
   });

@@ -5,8 +5,6 @@ import { syncBuiltinESMExports } from 'node:module';
 /** Returns true to refuse a call. For a rename, `file` is the target. */
 export type Refusal = (change: 'rename' | 'delete', file: string) => boolean;
 
-let isInCall = false;
-
 /** Refuses renames and deletions of existing files in this thread. Returns a function that ends the refusals. */
 export function refuseFileChanges(refuses: Refusal, code = 'EPERM'): () => void {
   const restores = [
@@ -19,16 +17,9 @@ export function refuseFileChanges(refuses: Refusal, code = 'EPERM'): () => void 
     const original = module[name];
     module[name] = (from, to) => {
       const [change, file] = name.startsWith('rename') ? ['rename', to] : ['delete', from];
-      // In Node 22, rmSync calls rmdirSync for each folder.
-      if (!isInCall && fs.existsSync(from) && refuses(change, String(file)))
+      if (fs.existsSync(from) && refuses(change, String(file)))
         throw Object.assign(new Error(`${code}: refused, ${name} '${from}'`), { code });
-      const wasInCall = isInCall;
-      isInCall = true;
-      try {
-        return original(from, to);
-      } finally {
-        isInCall = wasInCall;
-      }
+      return original(from, to);
     };
     return () => (module[name] = original);
   });

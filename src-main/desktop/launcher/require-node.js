@@ -1,10 +1,12 @@
 /**
- * Runs before each npm script, and stops it if Node.js cannot run the TypeScript sources. It is JavaScript, because
- * such a Node.js must be able to run this file.
+ * Runs before each npm script, and stops it if Node.js is too old. It is JavaScript, because such a Node.js may be
+ * unable to run TypeScript.
  */
-if (!process.features.typescript) {
+const NODE_MIN = 26;
+
+if (parseInt(process.versions.node, 10) < NODE_MIN) {
   console.error(
-    `A checkout of Quorum Lab needs Node.js 22.18 or newer to run TypeScript, which this Node.js ${process.versions.node} does not do: install Node.js 24, and run "npm ci" and this command again.`,
+    `Quorum Lab needs Node.js ${NODE_MIN} or newer, but found ${process.versions.node}. Install a newer version, and run "npm ci" and this command again.`,
   );
   process.exitCode = 2;
 }

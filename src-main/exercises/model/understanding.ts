@@ -38,13 +38,11 @@ export function findFirstAnswered(
   attempts: readonly GradedRun[],
   question: string,
 ): (FinalAnswers & { readonly attempt: GradedRun }) | undefined {
-  return (
-    attempts
-      .flatMap((attempt) => listFinalAnswers(attempt).map((given) => ({ ...given, attempt })))
-      .filter(({ id, answers, attempt }) => id === question && answers.length > 0 && attempt.played === null)
-      // Run ids start with a timestamp, so this sorts by time.
-      .sort((a, b) => (a.attempt.runId < b.attempt.runId ? -1 : 1))[0]
-  );
+  return attempts
+    .flatMap((attempt) => listFinalAnswers(attempt).map((given) => ({ ...given, attempt })))
+    .filter(({ id, answers, attempt }) => id === question && answers.length > 0 && attempt.played === null)
+    // Run ids start with a timestamp, so this sorts by time.
+    .sort((a, b) => (a.attempt.runId < b.attempt.runId ? -1 : 1))[0];
 }
 
 export function listFinalQuestionIds(attempts: readonly GradedRun[]): string[] {

@@ -45,7 +45,7 @@ const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
  * a number, depending on the field it is substituted into.
  */
 export const gridValueSchema = z.union(
-  [label, z.instanceof(ScalarWithSource).refine(({ value }) => value !== null)],
+  [label, z.instanceof(ScalarWithSource, { error: LABEL }).refine(({ value }) => value !== null)],
   {
     error: LABEL,
   },

@@ -7,7 +7,7 @@ import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { Parser as TarParser, type ReadEntry } from 'tar';
+import { Parser as TarParser, type EntryData } from 'tar';
 import { fromFdPromise as readZip, getFileNameLowLevel } from 'yauzl';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { tryRemoveFile } from '../../runtime/busy-files.ts';
@@ -30,6 +30,11 @@ export const EXPANSION_MAX = 500;
 /** The size up to which any expansion is accepted. */
 export const SMALL_BYTES = 256 * 2 ** 20;
 const LABEL_LENGTH_MAX = 200;
+/**
+ * A log becomes a sparse file if it is truncated while its server has it open. Its entry is the file without its
+ * holes, which hold no lines.
+ */
+const TAR_FILE_TYPES: ReadonlySet<string> = new Set(['File', 'OldFile', 'ContiguousFile', 'SparseFile']);
 
 const SIGNATURES: readonly (readonly [kind: ArchiveKind, offset: number, bytes: string])[] = [
   ['gzip', 0, '\u001f\u008b'],
@@ -154,49 +159,41 @@ export class ArchiveExtractor {
 
   async #untar(archive: InputFile, size: number): Promise<InputFile[]> {
     const found: InputFile[] = [];
-    let failure: unknown;
     let fd: number | undefined;
     const closeEntry = (): void => {
       if (fd !== undefined) closeSync(fd);
       fd = undefined;
     };
-    const onReadEntry = (entry: ReadEntry): void => {
+    const openEntry = (entry: EntryData): void => {
       this.#countEntries(archive.label, 1);
-      if (!['File', 'OldFile', 'ContiguousFile', 'SparseFile'].includes(entry.type) || entry.size === 0) {
-        entry.resume();
-        return;
-      }
+      if (!TAR_FILE_TYPES.has(entry.type) || entry.size === 0) return;
       // An extracted tar file was counted when it was decompressed, and its entries cannot be larger.
       const input = this.#describeEntry(archive, entry.path, entry.mtime);
       found.push(input);
-      closeEntry();
-      const entryFd = (fd = openSync(input.file, 'wx'));
-      entry.on('data', (chunk) => writeFileSync(entryFd, chunk));
+      fd = openSync(input.file, 'wx');
     };
-    // The parser calls its listeners synchronously, so an error in one of them is thrown by `write`.
-    // It must not decompress anything, because those bytes would not count towards the limits.
-    const parser = new TarParser({ strict: true, zstd: false, onReadEntry });
-    parser.on('error', (error) => (failure ??= error));
-    // The parser ignores sparse files, such as a log that was truncated while its server had it open. Their
-    // contents are the file without its holes, which hold no lines.
-    parser.on('ignoredEntry', (entry: ReadEntry) => {
-      if (entry.type !== 'SparseFile') return;
-      entry.ignore = false;
-      onReadEntry(entry);
-    });
+    // Unlike the library's commands, its parser decompresses nothing. Such bytes would not count towards the limits.
+    const parser = new TarParser({ strict: true });
+    const writeParsed = (): void => {
+      for (let event = parser.next(); event !== undefined; event = parser.next()) {
+        if (event.type === 'entry') openEntry(event.entry);
+        else if (event.type !== 'body') closeEntry();
+        else if (fd !== undefined) writeFileSync(fd, event.data);
+      }
+    };
     const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
     try {
       for await (const chunk of packed as AsyncIterable<Buffer>) {
-        parser.write(chunk);
-        if (failure !== undefined) break;
+        parser.push(chunk);
+        writeParsed();
         this.#progress(packed.bytesRead, size);
       }
       parser.end();
+      writeParsed();
     } finally {
       closeEntry();
       await closeFileStreams(packed);
     }
-    if (failure !== undefined) throw new Error(getErrorMessage(failure));
     return found;
   }
 

@@ -14,14 +14,12 @@ export const LATER_FAULTS_ASSUMPTION =
 /** Returns the ids of the quiet faults that began during a slowdown. The latency would be measured only from their start. */
 export function listLaterQuietFaults(only: Incident | undefined, incidents: readonly Incident[]): string[] {
   if (only === undefined || only.slowdownRank === null || only.outage !== null) return [];
-  return (
-    incidents
-      .filter(({ isQuiet, atNs }) => isQuiet && atNs > only.atNs && atNs < (only.toNs ?? Infinity))
-      .flatMap(({ faults }) => faults)
-      // A later command restarts or resumes such a node.
-      .filter((fault) => !haltsNode(fault))
-      .map(({ id }) => id)
-  );
+  return incidents
+    .filter(({ isQuiet, atNs }) => isQuiet && atNs > only.atNs && atNs < (only.toNs ?? Infinity))
+    .flatMap(({ faults }) => faults)
+    // A later command restarts or resumes such a node.
+    .filter((fault) => !haltsNode(fault))
+    .map(({ id }) => id);
 }
 
 /** Also removes the faults `others`, and captions, which are recorded as commands and would split an idle interval. */

@@ -11,7 +11,7 @@ import { durationSchema } from './durations.ts';
 import { byteSizeSchema } from '../size.ts';
 import { fractionSchema } from './amounts.ts';
 import { conditionSchema } from './condition.ts';
-import { faultNameSchema, nodeNameSchema, singleNodeTargetSchema } from './names.ts';
+import { anyOrNodeSchema, faultNameSchema, nodeNameSchema, singleNodeTargetSchema } from './names.ts';
 
 const names = z.array(nodeNameSchema).max(9, 'at most 9 nodes');
 const count = z.int(createRangeErrorOptions('a number')).min(0, 'must not be negative').max(1_000_000_000);
@@ -80,9 +80,7 @@ const shape = {
     .literal(0, 'the only valid value is 0: no acknowledged write may be lost')
     .optional(),
   /** The node that is expected to be the leader, or `any`. */
-  leader: z
-    .union([z.literal('any'), nodeNameSchema], { error: 'expected any or a node such as n2' })
-    .optional(),
+  leader: anyOrNodeSchema.optional(),
   /** The expected members of the last committed configuration. */
   configuration: configuration.optional(),
   /** At the end of the run, every member has a snapshot and has compacted its log. */

@@ -24,13 +24,24 @@ export const nodeAliasSchema = z
   .string()
   .regex(/^\$[a-z][a-z0-9-]{0,30}$/, { error: 'a node alias must start with $, as in $old', abort: true });
 
-const NODES = new RegExp(String.raw`^(${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]{0,30})$`);
-const oneNode = z.string().regex(NODES, { error: EXPECTED_NODE_NAME, abort: true });
-
 /** Matches a number of different followers, such as `2 followers`. */
 export const COUNTED_FOLLOWERS_SOURCE = String.raw`\d{1,3} followers?`;
 const COUNTED_FOLLOWERS = new RegExp(`^${COUNTED_FOLLOWERS_SOURCE}$`);
 const countedFollowers = z.string().regex(COUNTED_FOLLOWERS, { abort: true });
+
+const NODES = new RegExp(String.raw`^(${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]{0,30})$`);
+const oneNode = z.string().regex(NODES, { abort: true });
+
+/** A keyword or a node. Zod reports a wrong text with the error of the pattern, so the pattern repeats that of the union. */
+function keywordOrNode(
+  keywords: readonly string[],
+  error: string,
+  pattern = NODES,
+): z.ZodType<NodeTarget, string> {
+  return z.union([z.enum(keywords), z.string().regex(pattern, { error, abort: true })], { error });
+}
+
+export const anyOrNodeSchema = keywordOrNode(['any'], 'expected any or a node such as n2', NODE_NAME_PATTERN);
 
 /** Returns the number in a target such as `2 followers`, or undefined for any other target. */
 export function parseFollowerCount(target: NodeTarget): number | undefined {
@@ -53,11 +64,10 @@ export function isRoleTarget(target: NodeTarget | undefined): boolean {
  * @param all The nodes that the action applies to, which the target `all` selects.
  */
 export function createProcessTargetSchema(all: 'killed' | 'paused') {
-  return z
-    .union([z.enum(['leader', 'follower', 'killed', 'paused', 'all']), oneNode], {
-      error: 'the target must be leader, follower, killed, paused, all or a node such as n2',
-    })
-    .transform((target) => (target === 'all' ? all : target));
+  return keywordOrNode(
+    ['leader', 'follower', 'killed', 'paused', 'all'],
+    'the target must be leader, follower, killed, paused, all or a node such as n2',
+  ).transform((target) => (target === 'all' ? all : target));
 }
 
 /** The target of a fault. `random` picks any running node. */
@@ -68,9 +78,10 @@ export const faultTargetSchema = z.union(
   },
 );
 
-export const singleNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
-  error: 'the target must be leader, follower or a node such as n2',
-});
+export const singleNodeTargetSchema = keywordOrNode(
+  ['leader', 'follower', 'random'],
+  'the target must be leader, follower or a node such as n2',
+);
 
 /** A running voter that no partition cuts off from the majority. `healthy-follower` excludes the leader. */
 export const HEALTHY_TARGETS = ['healthy-follower', 'healthy-node'] as const;
@@ -81,11 +92,9 @@ export function isHealthyTarget(target: NodeTarget): target is HealthyTarget {
 }
 
 /** What `let` gives an alias to. `other` is the first running node that has no alias yet. */
-export const aliasTargetSchema = z.union(
-  [z.enum(['leader', 'follower', 'random', 'other', ...HEALTHY_TARGETS]), oneNode],
-  {
-    error: 'the target must be leader, follower, other, healthy-follower, healthy-node or a node such as n2',
-  },
+export const aliasTargetSchema = keywordOrNode(
+  ['leader', 'follower', 'random', 'other', ...HEALTHY_TARGETS],
+  'the target must be leader, follower, other, healthy-follower, healthy-node or a node such as n2',
 );
 
 export const multiNodeTargetSchema = z.union(
@@ -95,9 +104,10 @@ export const multiNodeTargetSchema = z.union(
   },
 );
 
-export const transferTargetSchema = z.union([z.literal('follower'), oneNode], {
-  error: 'the new leader must be follower or a node such as n2',
-});
+export const transferTargetSchema = keywordOrNode(
+  ['follower'],
+  'the new leader must be follower or a node such as n2',
+);
 
 /** A node reference: a node id such as `n2`, an alias such as `$old`, or a keyword such as `leader`. */
 export type NodeTarget = string;

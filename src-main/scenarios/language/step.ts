@@ -11,6 +11,7 @@ import { conditionSchema } from './condition.ts';
 import { expectationSchema } from './expectation.ts';
 import { FAULT_FIELDS, FAULT_SCHEMAS } from './faults.ts';
 import {
+  anyOrNodeSchema,
   aliasTargetSchema,
   nodeAliasSchema,
   faultTargetSchema,
@@ -47,9 +48,7 @@ const newNodeSchema = z.strictObject(
 const waitRecord = z
   .strictObject({
     /** Waits for any leader, or for this node to become the leader. */
-    leader: z
-      .union([z.literal('any'), nodeNameSchema], { error: 'expected any or a node such as n2' })
-      .optional(),
+    leader: anyOrNodeSchema.optional(),
     /** Waits until this many operations have been acknowledged since the step started. */
     operations: z.int(createRangeErrorOptions('a number of operations')).min(1).max(100_000_000).optional(),
     caughtUp: multiNodeTargetSchema.optional(),
@@ -312,11 +311,15 @@ const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CLI
 
 export const stepSchema: z.ZodType<ScenarioStep> = z
   .strictObject({ ...plainStep.shape, ...blocks })
-  .refine(doesOneThing, {
-    error: 'a step must have exactly one action',
-    // Otherwise a union of kinds of step would take any mapping for this kind.
-    abort: true,
-    params: { details: `Available actions: ${ACTIONS.join(', ')}. Start each step with its own dash.` },
+  // After a failed `refine`, a union of kinds of step would still take any mapping for this kind.
+  .check(({ value, issues }) => {
+    if (doesOneThing(value)) return;
+    issues.push({
+      code: 'custom',
+      input: value,
+      message: 'a step must have exactly one action',
+      params: { details: `Available actions: ${ACTIONS.join(', ')}. Start each step with its own dash.` },
+    });
   })
   .refine((fields) => fields.transition === undefined || changesMembership(fields), {
     path: ['transition'],

@@ -134,7 +134,7 @@ export function searchHelp(index: HelpIndex, query: string, max: number): HelpSe
   return results.slice(0, max);
 }
 
-/** A section ranks higher if it matches more words, and if it is in a guide. A page with the typed title comes first. */
+/** A section ranks higher if it matches more words, and if it is in a guide. A page with the typed title or name comes first. */
 function searchSections(index: HelpIndex, typed: string, max: number): SectionResult[] {
   const matchesById = new Map<unknown, SearchResult[]>();
   for (const word of new Set(toSearchWords(typed)))
@@ -143,7 +143,9 @@ function searchSections(index: HelpIndex, typed: string, max: number): SectionRe
   const scored = [...index.sections.values()]
     .map((section) => {
       const matches = matchesById.get(section.id) ?? [];
-      const isNamed = section.id === section.page && hasTitle(section, typed);
+      const isNamed =
+        section.id === section.page &&
+        (hasTitle(section, typed) || section.page === typed.trim().toLowerCase());
       return { section, matches, score: isNamed ? Infinity : scoreSection(section, matches) };
     })
     .filter(({ score }) => score > 0)

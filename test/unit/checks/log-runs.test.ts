@@ -74,8 +74,8 @@ function run(log: LogTermRanges, plain: PlainLog, changes: readonly Change[]): v
 }
 
 describe('a log stored as runs of terms', () => {
-  it('matches the reference model at every index, and so does its copy', () => {
-    fc.assert(
+  it('matches the reference model at every index, and so does its copy', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
         const log = new LogTermRanges();
         const plain = new PlainLog();
@@ -90,8 +90,8 @@ describe('a log stored as runs of terms', () => {
     );
   });
 
-  it('finds the first index at which two logs have different known terms', () => {
-    fc.assert(
+  it('finds the first index at which two logs have different known terms', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 20 }), fc.array(change, { maxLength: 20 }), (one, other) => {
         const [left, right] = [new LogTermRanges(), new LogTermRanges()];
         const [plainLeft, plainRight] = [new PlainLog(), new PlainLog()];

@@ -97,8 +97,8 @@ function quorumsOverlap(one: Configuration, other: Configuration): boolean {
 }
 
 describe('quorums', () => {
-  it('§5.2, §6 match the definition for every set of servers', () => {
-    fc.assert(
+  it('§5.2, §6 match the definition for every set of servers', async () => {
+    await fc.assert(
       fc.property(anyConfiguration, (configuration) => {
         for (const heard of subsetsOf(listVoters(configuration)))
           expect(isQuorum(configuration, (node) => heard.includes(node))).toBe(
@@ -108,8 +108,8 @@ describe('quorums', () => {
     );
   });
 
-  it('returns the highest value that a quorum has reached', () => {
-    fc.assert(
+  it('returns the highest value that a quorum has reached', async () => {
+    await fc.assert(
       fc.property(
         anyConfiguration,
         fc.array(fc.nat({ max: 9 }), { minLength: 6, maxLength: 6 }),
@@ -127,8 +127,8 @@ describe('quorums', () => {
     );
   });
 
-  it('an election is won with a quorum, lost once a quorum is impossible, and pending otherwise', () => {
-    fc.assert(
+  it('an election is won with a quorum, lost once a quorum is impossible, and pending otherwise', async () => {
+    await fc.assert(
       fc.property(
         anyConfiguration,
         fc.array(fc.constantFrom(true, false, undefined), { minLength: 6, maxLength: 6 }),
@@ -166,10 +166,10 @@ describe('changing the configuration', () => {
     transition: anyTransition,
   });
 
-  it('§6 quorums of consecutive configurations overlap, both when entering and when leaving a joint configuration', () => {
+  it('§6 quorums of consecutive configurations overlap, both when entering and when leaving a joint configuration', async () => {
     let joint = 0;
     let simple = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
         if (isChangeRejected(changed)) return;
@@ -189,8 +189,8 @@ describe('changing the configuration', () => {
     expect(Math.min(joint, simple)).toBeGreaterThan(20);
   });
 
-  it('never produces an invalid configuration or one without voters', () => {
-    fc.assert(
+  it('never produces an invalid configuration or one without voters', async () => {
+    await fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
         if (isChangeRejected(changed)) {
@@ -205,8 +205,8 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('ends with the same members for every kind of transition', () => {
-    fc.assert(
+  it('ends with the same members for every kind of transition', async () => {
+    await fc.assert(
       fc.property(anyStep, ({ from, changes }) => {
         const ends = (['auto', 'joint', 'joint-explicit'] as const).map((transition) => {
           const changed = changeConfiguration(from, changes, transition);
@@ -222,8 +222,8 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('auto makes a simple change if and only if at most one voter joins or leaves', () => {
-    fc.assert(
+  it('auto makes a simple change if and only if at most one voter joins or leaves', async () => {
+    await fc.assert(
       fc.property(anyStep, ({ from, changes }) => {
         const auto = changeConfiguration(from, changes, 'auto');
         const simple = changeConfiguration(from, changes, 'simple');
@@ -241,8 +241,8 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('keeps the disk ids of remaining members and drops those of removed members', () => {
-    fc.assert(
+  it('keeps the disk ids of remaining members and drops those of removed members', async () => {
+    await fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
         if (isChangeRejected(changed)) return;
@@ -261,8 +261,8 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('rejects changes to a joint configuration, and rejects leaving a non-joint one', () => {
-    fc.assert(
+  it('rejects changes to a joint configuration, and rejects leaving a non-joint one', async () => {
+    await fc.assert(
       fc.property(anyConfiguration, anyChanges, anyTransition, (configuration, changes, transition) => {
         if (isJointConfiguration(configuration))
           expect(isChangeRejected(changeConfiguration(configuration, changes, transition))).toBe(true);
@@ -274,8 +274,8 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('a configuration survives a serialization round trip', () => {
-    fc.assert(
+  it('a configuration survives a serialization round trip', async () => {
+    await fc.assert(
       fc.property(anyConfiguration, (configuration) => {
         expect(readConfiguration(serializeConfiguration(configuration))).toEqual(configuration);
       }),

@@ -7,24 +7,25 @@ import { IS_UNDER_WINE } from '../../support/under-wine.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 
+const { engines, scripts } = JSON.parse(read('package.json'));
+const major = Number(engines.node.replace('>=', ''));
+
 it('requires the same Node version in the command, the package and the manual', () => {
-  // The CLI checks the Node version before it imports anything, so its entry file has its own copy of the
-  // minimum version.
-  const [, major = '', minor = ''] = /NODE_MIN = \[(\d+), (\d+)\]/.exec(read('src-main/cli/main.ts')) ?? [];
-  const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
-  expect(engines.node).toBe(`>=${major}.${minor}`);
-  expect(read('resources/docs/install.md')).toContain(`Node ${major}.${minor} or newer`);
+  // These files check the version before they import anything, so each has its own copy of it.
+  for (const file of ['src-main/cli/main.ts', 'src-main/desktop/launcher/require-node.js'])
+    expect(read(file)).toContain(`NODE_MIN = ${major};`);
+  for (const file of ['README.md', 'resources/docs/install.md'])
+    expect(read(file)).toContain(`Node ${major} or newer`);
+  expect(read('.nvmrc')).toBe(`${major}\n`);
 });
 
-it.skipIf(IS_UNDER_WINE)(
-  'stops every script with one sentence on a Node that cannot run TypeScript, as 22.14 cannot',
-  () => {
-    const { format: _format, ...scripts } = JSON.parse(read('package.json')).scripts;
-    const env = { ...process.env, NODE_OPTIONS: '--no-experimental-strip-types' };
-    for (const script of Object.values(scripts))
-      expect(spawnSync(script, { shell: true, cwd: root, env, encoding: 'utf8' }), script).toMatchObject({
-        status: 2,
-        stderr: expect.stringMatching(/^A checkout .+ 22\.18 or newer.+ install Node\.js 24.+\n$/),
-      });
-  },
-);
+it.skipIf(IS_UNDER_WINE)('stops every script with one message on an older Node', () => {
+  const { format: _format, ...checked } = scripts;
+  const older = `Object.defineProperty(process, 'versions', { value: { node: '${major - 1}.9.0' } })`;
+  const env = { ...process.env, NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(older)}` };
+  for (const script of Object.values(checked))
+    expect(spawnSync(script, { shell: true, cwd: root, env, encoding: 'utf8' }), script).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(`^Quorum Lab needs Node.js ${major} or newer.+\n$`),
+    });
+});

@@ -61,7 +61,7 @@ describe('finding the input files', () => {
       parseInt(bundle.toString('latin1', 148, 156), 8) - sum(bundle.subarray(0, 4)) + sum(magic);
     magic.copy(bundle);
     bundle.write(`${checksum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1');
-    expect(Object.values((await find({ bundle })).texts)).toEqual(['one']);
+    await expect(find({ bundle })).rejects.toThrow(/^Cannot extract bundle: .*zstd/);
   });
 
   it('writes nothing outside the scratch folder, whatever the entries are called', async () => {

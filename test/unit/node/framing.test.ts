@@ -37,8 +37,8 @@ const payload = fc.uint8Array({ minLength: 1, maxLength: 300 }).map((bytes) => B
 const pieces = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 8 });
 
 describe('Frames', () => {
-  it('are decoded correctly however the stream is split', () => {
-    fc.assert(
+  it('are decoded correctly however the stream is split', async () => {
+    await fc.assert(
       fc.property(fc.array(payload, { maxLength: 12 }), pieces, (sent, sizes) => {
         const { payloads, fault } = readInPieces(Buffer.concat(sent.map(encodeFrame)), sizes);
         expect(fault).toBeUndefined();
@@ -47,8 +47,8 @@ describe('Frames', () => {
     );
   });
 
-  it('are not delivered if a bit is flipped', () => {
-    fc.assert(
+  it('are not delivered if a bit is flipped', async () => {
+    await fc.assert(
       fc.property(
         fc.array(payload, { minLength: 1, maxLength: 4 }),
         fc.nat(),
@@ -66,8 +66,8 @@ describe('Frames', () => {
     );
   });
 
-  it('never cause an exception, for any input', () => {
-    fc.assert(
+  it('never cause an exception, for any input', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2000 }), pieces, (bytes, sizes) => {
         readInPieces(Buffer.from(bytes), sizes, 500);
       }),
@@ -116,8 +116,8 @@ describe('Messages between peers', () => {
     { maxLength: 40 },
   );
 
-  it('survive a round trip, with the id of their send event', () => {
-    fc.assert(
+  it('survive a round trip, with the id of their send event', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.integer({ min: 1, max: 2 ** 53 - 1 }),
@@ -161,8 +161,8 @@ describe('Messages between peers', () => {
     );
   });
 
-  it('are rejected with a reason if they are garbage', () => {
-    fc.assert(
+  it('are rejected with a reason if they are garbage', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const read = readMessage(Buffer.from(bytes), 'n1', 1, 'n2');
         expect(['string', 'object']).toContain(typeof read);
@@ -178,8 +178,8 @@ const readHows: readonly ClientReadMode[] = ['log', 'read-index', 'lease', 'stal
 describe('Requests and replies', () => {
   const client = { gone: false };
 
-  it('survive a round trip', () => {
-    fc.assert(
+  it('survive a round trip', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.string(), fc.constantFrom(...readHows), fc.nat()), {
           maxLength: 20,
@@ -247,8 +247,8 @@ describe('Requests and replies', () => {
     expect(unfit.map((answer) => typeof answer)).toEqual(unfit.map(() => 'string'));
   });
 
-  it('are rejected with a reason if they are malformed', () => {
-    fc.assert(
+  it('are rejected with a reason if they are malformed', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         const frame = packMessage({ type: 'x', from: 'a', to: 'b', term: 0, body: { value } }).frame;
         expect(typeof readRequests(frame.subarray(20), 'load', client)).toBe('string');

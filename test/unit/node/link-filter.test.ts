@@ -356,8 +356,8 @@ describe('any combination of lossless faults', () => {
     { weight: 1, arbitrary: fc.record({ do: fc.constant('release' as const) }) },
   );
 
-  it('delivers every message exactly once', () => {
-    fc.assert(
+  it('delivers every message exactly once', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.nat(), (steps, seed) => {
         const bench = new LinkFilterHarness(seed);
         const sent: string[] = [];

@@ -73,7 +73,7 @@ describe('Consul', () => {
     expect(listChanged(readConsul(command, 9))).toEqual(changed);
   });
 
-  it('stores every key under a plain name, and knows which keys a prefix covers', () => {
+  it('stores every key under a plain name, and knows which keys a prefix covers', async () => {
     const keys = fc.string({ unit: fc.constantFrom(...'a2f_-%. /\né😀'), minLength: 1, maxLength: 4 });
     const property = fc.property(keys, keys, fc.nat(6), (key, other, length) => {
       const [stored, prefix] = [toStoredKey(key), toStoredKey(other).slice(0, length)];
@@ -81,7 +81,7 @@ describe('Consul', () => {
       expect(fromStoredKey(stored).toString()).toBe(key);
       expect(fromStoredPrefix(prefix).some(containsKey(key))).toBe(stored.startsWith(prefix));
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   });
 });
 

@@ -273,13 +273,13 @@ describe('a curve label', () => {
       ),
     );
 
-  it('is much closer to its own curve than to any other, even where their tails meet', () => {
+  it('is much closer to its own curve than to any other, even where their tails meet', async () => {
     const shape = fc.record({
       middle: fc.integer({ min: 100, max: 450 }),
       spread: fc.integer({ min: 10, max: 40 }),
       tail: fc.integer({ min: 50, max: 350 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(shape, { minLength: 2, maxLength: 4 }), (shapes) => {
         const curves = shapes.map(curve);
         for (const [at, box] of placeCurveLabels(curves, plot).entries()) {

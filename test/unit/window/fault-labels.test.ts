@@ -26,9 +26,9 @@ it('names two faults in one label, and counts more, if no row is free', () => {
   ]);
 });
 
-it('leaves out no fault, and keeps the labels apart and inside the chart', () => {
+it('leaves out no fault, and keeps the labels apart and inside the chart', async () => {
   const start = fc.record({ title: fc.string({ minLength: 1, maxLength: 30 }), x: fc.nat(100) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(start, { size: 'medium' }), fc.integer({ min: 1, max: 3 }), (starts, rows) => {
       const labels = placeFaultLabels(starts, { ...AREA, rows });
       expect(labels.flatMap(({ faults }) => faults)).toEqual(starts.toSorted((a, b) => a.x - b.x));

@@ -68,8 +68,8 @@ describe('the links of nine nodes', () => {
   });
 });
 
-it('gives every fault a bar at its own time, and keeps the bars and labels of a row apart', () => {
-  fc.assert(
+it('gives every fault a bar at its own time, and keeps the bars and labels of a row apart', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(900), fc.nat(300)), { maxLength: 30, size: 'max' }),
       fc.integer({ min: 1, max: 4 }),

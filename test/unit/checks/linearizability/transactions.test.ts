@@ -69,9 +69,9 @@ function byKey(operations: readonly Operation[]): readonly (readonly Operation[]
 }
 
 describe('a grow-only set', () => {
-  it('gets the same verdict from the one-pass check as from the generic search', () => {
+  it('gets the same verdict from the one-pass check as from the generic search', async () => {
     const verdicts = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (calls) => {
         const held = new Set<number>();
         const operations = inOrder(calls).map((call): Operation => {
@@ -94,9 +94,9 @@ describe('a grow-only set', () => {
 });
 
 describe('a counter', () => {
-  it('gets the same verdict with the bounds check as from the generic search', () => {
+  it('gets the same verdict with the bounds check as from the generic search', async () => {
     const verdicts = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (calls) => {
         let total = 0;
         const operations = inOrder(calls).map((call): Operation => {
@@ -117,9 +117,9 @@ describe('a counter', () => {
 });
 
 describe('transactions on lists', () => {
-  it('get the same verdict from the one-pass check as from the generic search', () => {
+  it('get the same verdict from the one-pass check as from the generic search', async () => {
     const verdicts = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (calls) => {
         const lists: number[][] = [[], []];
         const operations = inOrder(calls).map((call): Operation => {
@@ -151,9 +151,9 @@ describe('transactions on lists', () => {
 });
 
 describe('transactions on registers', () => {
-  it('are linearizable per register if they are as a whole, and keep their verdict when grouped by shared registers', () => {
+  it('are linearizable per register if they are as a whole, and keep their verdict when grouped by shared registers', async () => {
     const verdicts = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (calls) => {
         const registers: (number | null)[] = [null, null];
         const operations = inOrder(calls).map((call): Operation => {

@@ -21,16 +21,16 @@ const anyCommand: fc.Arbitrary<KeyValueCommand> = fc.oneof(
 );
 
 describe('an encoded command', () => {
-  it('decodes to the original command', () => {
-    fc.assert(
+  it('decodes to the original command', async () => {
+    await fc.assert(
       fc.property(anyCommand, (command) => {
         expect(decodeCommand(encodeCommand(command))).toEqual(command);
       }),
     );
   });
 
-  it('yields an error message for any invalid input', () => {
-    fc.assert(
+  it('yields an error message for any invalid input', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         const decoded = decodeCommand(text);
         expect(isCommandDecodeFailure(decoded) ? decoded.error.length > 0 : JSON.parse(text)).toBeTruthy();
@@ -121,12 +121,12 @@ describe('applying a command', () => {
   });
 });
 
-it('the fast path decodes a put like the JSON parser, for any key and value', () => {
+it('the fast path decodes a put like the JSON parser, for any key and value', async () => {
   const text = fc.string({
     unit: fc.constantFrom('a', ' ', '"', '\\', '}', ',', '\n', 'é', '~'),
     maxLength: 4,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (key, value) => {
       const written = JSON.stringify({ op: 'put', key, value });
       expect(decodeCommand(written)).toEqual(decodeCommand(` ${written}`));

@@ -39,8 +39,8 @@ const operations = fc.array(
 );
 
 describe('SessionTable', () => {
-  it('remembers the latest operations of the most recent clients, even across a reload', () => {
-    fc.assert(
+  it('remembers the latest operations of the most recent clients, even across a reload', async () => {
+    await fc.assert(
       fc.property(operations, fc.nat(900), (applied, loadedAt) => {
         const sessions = new SessionTable(CLIENTS_MAX);
         let plain: SessionRecord[] = [];

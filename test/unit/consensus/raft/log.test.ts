@@ -148,8 +148,8 @@ function expectFound(log: RaftLog, { terms, start }: Model, term: number): void 
 }
 
 describe('the log compared with a reference model', () => {
-  it('matches after any sequence of appends, truncations, compactions and restarts from a snapshot', () => {
-    fc.assert(
+  it('matches after any sequence of appends, truncations, compactions and restarts from a snapshot', async () => {
+    await fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 20 }), (steps) => {
         const log = new RaftLog();
         const model: Model = { terms: [], start: 0 };
@@ -181,8 +181,8 @@ describe('the chain hash', () => {
     id: fc.option(fc.string({ maxLength: 6 }), { nil: undefined }),
   });
 
-  it('is an integer below 2^53 and differs for different entries', () => {
-    fc.assert(
+  it('is an integer below 2^53 and differs for different entries', async () => {
+    await fc.assert(
       fc.property(anyEntry, anyEntry, (one, other) => {
         const hash = extendChainHash(0, one);
         expect(Number.isSafeInteger(hash) && hash >= 0).toBe(true);
@@ -191,8 +191,8 @@ describe('the chain hash', () => {
     );
   });
 
-  it('depends on the preceding entries', () => {
-    fc.assert(
+  it('depends on the preceding entries', async () => {
+    await fc.assert(
       fc.property(anyEntry, anyEntry, anyEntry, (one, other, last) => {
         fc.pre(JSON.stringify(one) !== JSON.stringify(other));
         expect(extendChainHash(extendChainHash(0, one), last)).not.toBe(

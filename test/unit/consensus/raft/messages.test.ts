@@ -88,9 +88,9 @@ const anyMessage = fc.record({
 }) as unknown as fc.Arbitrary<Message>;
 
 describe('an incoming message', () => {
-  it('is parsed as a Raft message or rejected with a reason, for any input', () => {
+  it('is parsed as a Raft message or rejected with a reason, for any input', async () => {
     let sound = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         const read = parseRaftMessage(message);
         if (typeof read === 'string') expect(read.length).toBeGreaterThan(0);

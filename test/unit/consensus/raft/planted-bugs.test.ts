@@ -246,9 +246,9 @@ describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
   });
 });
 
-describe('the randomised safety test', () => {
+describe('the randomised safety test', async () => {
   const SCHEDULES = 1500;
-  const shapes = fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
+  const shapes = await fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
 
   /**
    * Returns true if a random schedule violates a safety property with this bug. Every bug gets the same
@@ -256,13 +256,13 @@ describe('the randomised safety test', () => {
    *
    * @param first The schedule to start with. One that is known to expose the bug saves the search.
    */
-  function findsViolation(bug: RaftBug, first: number): boolean {
+  async function findsViolation(bug: RaftBug, first: number): Promise<boolean> {
     const actions = fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });
     for (let tried = 0; tried < SCHEDULES; tried++) {
       const at = (first + tried) % SCHEDULES;
       const { size, seed, ...options } = shapes[at]!;
       const network = new Network(size, { ...options, heartbeatMs: 50 }, seed, 2, bug);
-      const [schedule = []] = fc.sample(actions, { numRuns: 1, seed: at });
+      const [schedule = []] = await fc.sample(actions, { numRuns: 1, seed: at });
       try {
         for (const step of schedule) performAction(network, step);
       } catch (error) {
@@ -278,8 +278,8 @@ describe('the randomised safety test', () => {
     ['snapshot-drops-log', 31],
     ['ack-before-durable', 82],
     ['wiped-node-rejoins', 19],
-  ] as const)('detects %s', (bug, first) => {
-    expect(findsViolation(bug, first)).toBe(true);
+  ] as const)('detects %s', async (bug, first) => {
+    expect(await findsViolation(bug, first)).toBe(true);
   });
 });
 

@@ -48,12 +48,12 @@ function haveConverged(network: Network): boolean {
 const SPARE = 2;
 
 describe('Figure 3 under random schedules with dropped, duplicated and reordered messages, slow writes and crashes', () => {
-  it('Election Safety, Log Matching, Leader Completeness and State Machine Safety hold, and nothing committed is lost', () => {
+  it('Election Safety, Log Matching, Leader Completeness and State Machine Safety hold, and nothing committed is lost', async () => {
     let runs = 0;
     let elections = 0;
     let committed = 0;
     let truncations = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         basicSetup,
         fc.array(fc.oneof(...BASIC_ACTIONS), { minLength: 60, maxLength: 400, size: 'max' }),
@@ -74,12 +74,12 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
     expect(truncations / runs).toBeGreaterThan(0.1);
   });
 
-  it('the same properties hold and no read is stale with random options, snapshots, membership changes and wiped disks', () => {
+  it('the same properties hold and no read is stale with random options, snapshots, membership changes and wiped disks', async () => {
     let runs = 0;
     let installs = 0;
     let changes = 0;
     let reads = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         extendedSetup,
         fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' }),
@@ -99,8 +99,8 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
     expect(reads / runs).toBeGreaterThan(0.3);
   });
 
-  it('after all faults are healed, every member applies the same log and a new command commits', () => {
-    fc.assert(
+  it('after all faults are healed, every member applies the same log and a new command commits', async () => {
+    await fc.assert(
       fc.property(
         extendedSetup,
         fc.array(fc.oneof(...EXTENDED_ACTIONS), { maxLength: 150, size: 'max' }),
@@ -122,8 +122,8 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
     );
   });
 
-  it('every appended operation that was not reported as uncertain is applied exactly once after recovery', () => {
-    fc.assert(
+  it('every appended operation that was not reported as uncertain is applied exactly once after recovery', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }),
         fc.nat(),

@@ -70,7 +70,7 @@ describe('the divergence of two runs', () => {
 
   it('is the first step that differs within its source, for runs of any length', async () => {
     await fc.assert(
-      fc.asyncProperty(course, course, course, async (shared, restA, restB) => {
+      fc.property(course, course, course, async (shared, restA, restB) => {
         const [a, b] = [
           [...shared, ...restA],
           [...shared, ...restB],

@@ -45,8 +45,8 @@ const clocksOf = (messages: readonly MessageRow[]) =>
   computeLogicalClocks({ nodes: NODES, messages, segments: [], window: WINDOW });
 
 describe('the causal order', () => {
-  it('puts every delivery at least one column to the right of its send', () => {
-    fc.assert(
+  it('puts every delivery at least one column to the right of its send', async () => {
+    await fc.assert(
       fc.property(traffic, (messages) => {
         const { sent, ended } = clocksOf(messages);
         for (const row of messages) {
@@ -57,8 +57,8 @@ describe('the causal order', () => {
     );
   });
 
-  it('preserves the order of each node’s events, with different times in different columns', () => {
-    fc.assert(
+  it('preserves the order of each node’s events, with different times in different columns', async () => {
+    await fc.assert(
       fc.property(traffic, (messages) => {
         const { sent, ended } = clocksOf(messages);
         for (const node of NODES) {
@@ -78,8 +78,8 @@ describe('the causal order', () => {
     );
   });
 
-  it('round-trips between time and position, both on a lane and outside the lanes', () => {
-    fc.assert(
+  it('round-trips between time and position, both on a lane and outside the lanes', async () => {
+    await fc.assert(
       fc.property(traffic, fc.nat(10_000), (messages, atNs) => {
         const axis = createCausalAxis(clocksOf(messages), WINDOW, WIDTH);
         for (const node of [undefined, ...NODES]) {
