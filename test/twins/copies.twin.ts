@@ -5,7 +5,10 @@ import type { Twin } from './twin.ts';
 import { readVerdicts } from './check-once.ts';
 
 /** The other tables say how the trace was recorded. */
-const TABLES = listTableNames().filter((table) => !['run', 'spool', 'keyframe'].includes(table));
+const TABLES = [
+  ...listTableNames().filter((table) => !['run', 'spool', 'keyframe', 'coverage'].includes(table)),
+  "SELECT aspect, extent FROM coverage WHERE aspect <> 'origin'",
+];
 const RUN = `SELECT run_id, title, protocol, profile, options, nodes, seed, started_at, scenario, versions, status,
   duration_ns, events, messages, operations, gaps FROM run`;
 

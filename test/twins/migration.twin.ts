@@ -25,9 +25,7 @@ function writeEarlierVersion(traceFile: string, file: string, version: number, p
     const listColumns = (schema: string, table: string): string[] =>
       database.prepare('SELECT name FROM pragma_table_info(?, ?)').pluck().all(table, schema) as string[];
     const computed = [
-      'election',
-      'leaderless',
-      'outage',
+      ...(version < 12 ? ['election', 'leaderless', 'outage'] : []),
       ...(version === 1 ? ['density'] : []),
       ...(version === 4 && protocol === 'paxos' ? ['entry'] : []),
     ];

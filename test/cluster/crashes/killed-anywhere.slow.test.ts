@@ -35,19 +35,19 @@ function names(...parts: string[]): string[] {
 it.each([
   [
     'run, before its nodes are up',
-    ['run', 'leader-crash', '--trace'],
+    ['run', 'leader-crash', '--force', '--trace'],
     () => names('mine').includes('run.qlab.older'),
     'older',
   ],
   [
     'run, with its nodes up',
-    ['run', 'leader-crash', '--trace'],
+    ['run', 'leader-crash', '--force', '--trace'],
     (said: string) => said.includes('nodes up'),
     'truncated',
   ],
   [
     'run in the simulation',
-    ['run', 'random', '--engine', 'simulation', '--for', '10h', '--trace'],
+    ['run', 'random', '--engine', 'simulation', '--for', '10h', '--force', '--trace'],
     () => names('temporary').some((name) => names('temporary', name, 'spool').length > 0),
     'older',
   ],

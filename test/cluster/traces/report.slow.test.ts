@@ -62,7 +62,7 @@ describe('the report command', () => {
 
   it.each([
     [[], 'Name the file'],
-    [['--out', 'TRACE', '--force'], 'trace'],
+    [['--out', 'TRACE', '--force'], 'is an input'],
     [['--out', 'a.pdf', '--format', 'pdf'], '--format must be one of html, markdown, replay'],
     [['--out', 'a.html', '--from', '1s'], 'only to --format replay'],
     [['--out', 'a.html', '--format', 'replay', '--from', '2s', '--to', '1s'], '--to must be later'],

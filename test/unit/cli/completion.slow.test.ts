@@ -15,7 +15,7 @@ it.each([
   ['-q exercise run --seed 1 split', 'files split-vote'],
   ['plan --system v', 'none vault'],
   ['run --system v', 'none'],
-  ['plan --fo', 'none'],
+  ['plan --fo', 'none --force'],
   ['plan --out ', 'folders'],
   ['test --nemesis kill,pau', 'none kill,pause'],
   ['test --bin a -- --s', 'files'],

@@ -65,7 +65,11 @@ describe('the lab’s own ndjson format', () => {
   it('round-trips to the same trace, table by table', async () => {
     const { out, events } = await folder.imported(exported);
     expect(events).toBeGreaterThan(500);
-    expect(contents(out)).toEqual(contents(simulated));
+    const { coverage, ...others } = contents(simulated);
+    expect(contents(out)).toEqual({
+      ...others,
+      coverage: [...coverage, { aspect: 'origin', extent: 'import' }],
+    });
   });
 
   it('gives the same text when an import is exported again', async () => {
@@ -173,7 +177,7 @@ describe('the lab’s own ndjson format', () => {
     ],
     [
       'it has a newer format version',
-      (lines: string[]) => change(lines, 0, '"version":2', '"version":9'),
+      (lines: string[]) => change(lines, 0, /"version":\d+/, '"version":99'),
       /line 1: the file was written by a newer Quorum Lab/,
     ],
     [

@@ -90,7 +90,7 @@ describe('quorum-lab fork', () => {
   it('never overwrites the run being forked', async () => {
     const before = readFileSync(first);
     const { code, stderr } = await fork('--trace', first);
-    expect(stderr).toContain('first.qlab is the run being forked and cannot be overwritten');
+    expect(stderr).toContain('first.qlab is an input, so it cannot be overwritten');
     expect(code).toBe(2);
     expect(readFileSync(first).equals(before)).toBe(true);
   });
