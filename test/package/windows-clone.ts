@@ -107,7 +107,7 @@ export class WindowsClone {
     return JSON.parse(await this.succeed(CLI, ...args, '--json')) as T;
   }
 
-  /** Runs `npm ci` with Windows Node. Wine 8 rejects npm's TCP keep-alive, so the Linux npm fills the cache first. */
+  /** Runs `npm ci` with Windows Node. The Linux npm, which has the user's network settings, fills the cache first. */
   async install(): Promise<string> {
     await runCommand('npm', ['ci', '--os=win32', '--cpu=x64'], { cwd: this.folder });
     rmSync(this.path('node_modules'), { recursive: true });

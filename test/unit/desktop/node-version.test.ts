@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { IS_UNDER_WINE } from '../../support/under-wine.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -19,7 +18,7 @@ it('requires the same Node version in the command, the package and the manual', 
   expect(read('.nvmrc')).toBe(`${major}\n`);
 });
 
-it.skipIf(IS_UNDER_WINE)('stops every script with one message on an older Node', () => {
+it('stops every script with one message on an older Node', () => {
   const { format: _format, ...checked } = scripts;
   const older = `Object.defineProperty(process, 'versions', { value: { node: '${major - 1}.9.0' } })`;
   const env = { ...process.env, NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(older)}` };
