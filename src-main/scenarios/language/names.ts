@@ -27,21 +27,22 @@ export const nodeAliasSchema = z
 /** Matches a number of different followers, such as `2 followers`. */
 export const COUNTED_FOLLOWERS_SOURCE = String.raw`\d{1,3} followers?`;
 const COUNTED_FOLLOWERS = new RegExp(`^${COUNTED_FOLLOWERS_SOURCE}$`);
-const countedFollowers = z.string().regex(COUNTED_FOLLOWERS, { abort: true });
 
 const NODES = new RegExp(String.raw`^(${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]{0,30})$`);
-const oneNode = z.string().regex(NODES, { abort: true });
 
-/** A keyword or a node. Zod reports a wrong text with the error of the pattern, so the pattern repeats that of the union. */
+/** A keyword or a node. Zod reports a wrong text with the error of a pattern, so each pattern repeats that of the union. */
 function keywordOrNode(
   keywords: readonly string[],
   error: string,
-  pattern = NODES,
+  patterns: readonly RegExp[] = [NODES],
 ): z.ZodType<NodeTarget, string> {
-  return z.union([z.enum(keywords), z.string().regex(pattern, { error, abort: true })], { error });
+  const nodes = patterns.map((pattern) => z.string().regex(pattern, { error, abort: true }));
+  return z.union([z.enum(keywords), ...nodes], { error });
 }
 
-export const anyOrNodeSchema = keywordOrNode(['any'], 'expected any or a node such as n2', NODE_NAME_PATTERN);
+export const anyOrNodeSchema = keywordOrNode(['any'], 'expected any or a node such as n2', [
+  NODE_NAME_PATTERN,
+]);
 
 /** Returns the number in a target such as `2 followers`, or undefined for any other target. */
 export function parseFollowerCount(target: NodeTarget): number | undefined {
@@ -71,11 +72,10 @@ export function createProcessTargetSchema(all: 'killed' | 'paused') {
 }
 
 /** The target of a fault. `random` picks any running node. */
-export const faultTargetSchema = z.union(
-  [z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode, countedFollowers],
-  {
-    error: 'the target must be leader, follower, followers, 2 followers, random, all or a node such as n2',
-  },
+export const faultTargetSchema = keywordOrNode(
+  ['leader', 'follower', 'followers', 'random', 'all'],
+  'the target must be leader, follower, followers, 2 followers, random, all or a node such as n2',
+  [NODES, COUNTED_FOLLOWERS],
 );
 
 export const singleNodeTargetSchema = keywordOrNode(
@@ -97,11 +97,10 @@ export const aliasTargetSchema = keywordOrNode(
   'the target must be leader, follower, other, healthy-follower, healthy-node or a node such as n2',
 );
 
-export const multiNodeTargetSchema = z.union(
-  [z.enum(['leader', 'follower', 'followers', 'all']), oneNode, countedFollowers],
-  {
-    error: 'the target must be leader, follower, all or a node such as n2',
-  },
+export const multiNodeTargetSchema = keywordOrNode(
+  ['leader', 'follower', 'followers', 'all'],
+  'the target must be leader, follower, all or a node such as n2',
+  [NODES, COUNTED_FOLLOWERS],
 );
 
 export const transferTargetSchema = keywordOrNode(
