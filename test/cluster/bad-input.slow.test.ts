@@ -118,8 +118,12 @@ describe('quorum-lab run names an invalid flag and starts nothing', () => {
       ['--trace', 'no/such/run.qlab'],
       /--trace: the folder .*no\/such does not exist/,
     ],
-    ['a trace path that is a folder', ['--trace', '.'], /\. is a folder/],
-    ['a trace path that is another kind of file', ['--trace', cli], /cli\.js exists, and is not a trace/],
+    ['a trace path that is a folder', ['--trace', '.'], /^error: \. is a folder\. Specify a file\.$/m],
+    [
+      'a trace path that is another kind of file',
+      ['--trace', cli],
+      /cli\.js exists, and is not a trace that a run has written\. .* --force/,
+    ],
     ['a disk folder that is not empty', ['--keep-disks', root], /--keep-disks .*: the folder is not empty/],
     ['a disk folder that is a file', ['--keep-disks', cli], /--keep-disks: .* is a file/],
     [

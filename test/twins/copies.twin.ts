@@ -5,10 +5,11 @@ import type { Twin } from './twin.ts';
 import { readVerdicts } from './check-once.ts';
 
 /** The other tables say how the trace was recorded. */
-const TABLES = [
-  ...listTableNames().filter((table) => !['run', 'spool', 'keyframe', 'coverage'].includes(table)),
-  "SELECT aspect, extent FROM coverage WHERE aspect <> 'origin'",
-];
+const TABLES = listTableNames().filter((table) => !['run', 'spool', 'keyframe'].includes(table));
+/** An import also records that it made the trace. */
+const IMPORTED = TABLES.map((table) =>
+  table === 'coverage' ? "SELECT * FROM coverage WHERE aspect <> 'origin'" : table,
+);
 const RUN = `SELECT run_id, title, protocol, profile, options, nodes, seed, started_at, scenario, versions, status,
   duration_ns, events, messages, operations, gaps FROM run`;
 
@@ -28,7 +29,7 @@ export const copies: Twin = {
   name: 'copies',
   async compare({ traceFile, files }, comparisons) {
     const imported = await files.imported(files.exportedFile(traceFile, 'ndjson'));
-    compareTables('the original and ndjson', traceFile, imported.out, [RUN, ...TABLES], comparisons);
+    compareTables('the original and ndjson', traceFile, imported.out, [RUN, ...IMPORTED], comparisons);
 
     const unpacked = await files.unpacked(await files.copied(traceFile, { compressed: true }));
     compareTables(
