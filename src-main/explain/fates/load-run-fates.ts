@@ -30,9 +30,23 @@ export async function loadRunFates(ask: TraceQueryFunction, info: TraceInfo): Pr
   const parts = new OptionalParts(ask);
   const listed = await parts.load(PART, (ask) => ask('fates', time));
   // Each query that exceeds a limit brings an external trace closer to being refused.
-  const totals = listed && (await parts.load(PART, (ask) => ask('fateCounts', time)));
+  const totals = listed && (await parts.load(PART, (ask) => loadTotals(ask, time)));
   const [failure] = parts.failures;
   return { ...(listed ?? NO_WRITES), totals: totals ?? null, ...(failure !== undefined && { failure }) };
+}
+
+async function loadTotals(ask: TraceQueryFunction, time: { atNs?: number }): Promise<FateTotals> {
+  const totals = { counts: { ...NO_COUNTS }, unacknowledged: 0 };
+  for (;;) {
+    const part = await ask('fateCounts', { ...time, skip: countWrites(totals) });
+    for (const [fate, count] of Object.entries(part.counts)) totals.counts[fate as Fate] += count;
+    totals.unacknowledged += part.unacknowledged;
+    if (!part.isPartial) return totals;
+  }
+}
+
+function countWrites({ counts }: FateTotals): number {
+  return Object.values(counts).reduce((sum, n) => sum + n, 0);
 }
 
 /** Like {@link loadRunFates}, for a view that keeps reloading while the run is live. */
@@ -43,7 +57,7 @@ export async function loadLiveFates(ask: TraceQueryFunction, info: TraceInfo): P
 
 /** True if `writes` has every write of the run, so that no workload made any. */
 export function areAllWritesListed({ writes, totals }: RunFates): boolean {
-  return totals !== null && Object.values(totals.counts).reduce((sum, n) => sum + n, 0) === writes.length;
+  return totals !== null && countWrites(totals) === writes.length;
 }
 
 /** Returns the fields that the JSON output of `run`, `diagnose` and `report` shares. */

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { TraceQueryFunction } from '../../../src-main/api/index.ts';
-import { loadLiveFates } from '../../../src-main/explain/fates/load-run-fates.ts';
+import { loadLiveFates, loadRunFates } from '../../../src-main/explain/fates/load-run-fates.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { formatScenario, queryScenario } from '../../outages/simulate-scenario.ts';
@@ -187,15 +187,16 @@ describe('a run under a workload', () => {
   });
 
   it('counts thousands of lost writes', async () => {
-    const [{ counts }, writes] = await queryScenario(losePowerAfter(4_500), 1, async (ask, file) => {
+    const [{ counts }, writes] = await queryScenario(losePowerAfter(8_500), 1, async (ask, file) => {
       const database = openDatabase(file, { readonly: true });
       const sql = `SELECT sum(early) AS early, sum(early AND ok) AS acknowledged, sum(NOT early AND ok) AS late FROM (
         SELECT outcome = 'ok' AS ok, invoked_ns < (SELECT min(from_ns) + 5e9 FROM fault WHERE type = 'power-loss') AS early FROM operation)`;
       const counted = database.prepare(sql).get();
       database.close();
-      return [await ask('fateCounts', {}), counted];
+      expect(await ask('fateCounts', {})).toMatchObject({ isPartial: true });
+      return [(await loadRunFates(ask, await ask('info', {}))).totals, counted];
     });
-    expect(writes.acknowledged).toBeGreaterThan(4_000);
+    expect(writes.acknowledged).toBeGreaterThan(8_000);
     // A write may have been committed just before its client could learn of it.
     expect(counts.lost).toBeGreaterThanOrEqual(writes.acknowledged);
     expect(counts.lost + counts.removed + counts['not-stored']).toBe(writes.early);

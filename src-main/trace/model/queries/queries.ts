@@ -378,8 +378,11 @@ interface TraceQueries {
    * writes and reads made by steps or by hand, and `atNs` is the end of the trace.
    */
   fates: WriteFates;
-  /** Counts the fates of all writes. By default, `atNs` is the end of the trace. */
-  fateCounts: FateTotals;
+  /**
+   * Counts the fates of the writes. By default, `atNs` is the end of the trace. If the result is partial, ask again
+   * with the number of writes counted so far as `skip`.
+   */
+  fateCounts: FateTotals & { isPartial: boolean };
   /** Returns the bookmarks in time order. */
   bookmarks: { bookmarks: BookmarkRow[] };
   noteHistory: NoteHistory;

@@ -181,7 +181,7 @@ export const querySchemas = {
   }),
   operationStory: z.strictObject({ id }),
   fates: z.strictObject({ atNs: ns.optional(), operations: z.array(id).max(LISTED_FATES_MAX).optional() }),
-  fateCounts: z.strictObject({ atNs: ns.optional() }),
+  fateCounts: z.strictObject({ atNs: ns.optional(), skip: z.int().min(0).optional() }),
   bookmarks: nothing,
   noteHistory: nothing,
   outline: z

@@ -7,8 +7,8 @@ import type { LogIndex, OperationId, Term } from '../../../../consensus/replica.
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
 import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
-import { FATES, type Fate, type FateTotals } from '../../../model/fates/write-fate.ts';
-import type { QueryParams } from '../../../model/queries/queries.ts';
+import { FATES, type Fate } from '../../../model/fates/write-fate.ts';
+import type { QueryParams, QueryResult } from '../../../model/queries/queries.ts';
 import { findLogRangeAtIndex, type NodeState } from '../../../model/state/state.ts';
 import { readRunOptions } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
@@ -20,6 +20,8 @@ import { AND_IS_WRITE } from '../clients/operations.ts';
 
 /** Following a write takes about 7 kB in a cluster of three. */
 const BATCH_WRITES = 2_000;
+/** One query follows only this many batches, to stay well below the CPU time limit for an external trace. */
+const BATCHES_MAX = 4;
 
 /** An entry of a write, and the number of all entries that were created at its index. */
 type Entry = [index: LogIndex, term: Term, created: number];
@@ -35,41 +37,53 @@ const SELECT_WRITES = `SELECT operation, max(outcome) AS outcome, json_group_arr
     UNION ALL
     SELECT operation, NULL, NULL, "index", term, count(*) OVER (PARTITION BY "index") FROM (${SELECT_CREATIONS})
   )
-  GROUP BY operation HAVING max(outcome) IS NOT NULL ORDER BY max(invokedNs)`;
+  GROUP BY operation HAVING max(outcome) IS NOT NULL ORDER BY max(invokedNs), operation LIMIT -1 OFFSET @skip`;
 
-export function queryFateCounts(trace: QueryableTrace, params: QueryParams<'fateCounts'>): FateTotals {
+export function queryFateCounts(
+  trace: QueryableTrace,
+  params: QueryParams<'fateCounts'>,
+): QueryResult<'fateCounts'> {
   const { atNs, isFinal } = resolveTime(trace, params.atNs);
   const counts = Object.fromEntries(FATES.map((fate) => [fate, 0])) as Record<Fate, number>;
   const totals = { counts, unacknowledged: 0 };
-  for (const [outcome, fate] of listFates(trace, atNs)) {
+  const isPartial = visitFates(trace, atNs, params.skip ?? 0, ([outcome, fate]) => {
     counts[fate]++;
     if (fate === 'committed' && (outcome === 'unknown' || (outcome === 'open' && isFinal)))
       totals.unacknowledged++;
-  }
-  return totals;
+  });
+  return { ...totals, isPartial };
 }
 
-function* listFates(trace: QueryableTrace, atNs: Nanoseconds): Generator<[ClientWrite['outcome'], Fate]> {
+/** Visits the writes that follow the first `skip`. Returns true if it stopped before the last one was read. */
+function visitFates(
+  trace: QueryableTrace,
+  atNs: Nanoseconds,
+  skip: number,
+  visit: (write: [ClientWrite['outcome'], Fate]) => void,
+): boolean {
   const { fillsGaps, dropsTail } = findUnrecordedChanges(readRunOptions(trace.database));
   const hasLogs = trace.coverage.logs !== 'none';
   const nodes = !hasLogs || fillsGaps || dropsTail ? [] : getClusterStateAt(trace, atNs).nodes;
   const batch = new Map<OperationId, LogIndex[]>();
-  const writes = trace.statement(SELECT_WRITES).iterate({ fromNs: 0, toNs: atNs, atNs });
+  const writes = trace.statement(SELECT_WRITES).iterate({ fromNs: 0, toNs: atNs, atNs, skip });
+  let batches = 0;
   for (const { operation, outcome, entries: json } of writes as Iterable<CountedWrite>) {
     const entries = JSON.parse(json) as Entry[];
-    if (!hasLogs) yield [outcome, 'unknown'];
+    if (!hasLogs) visit([outcome, 'unknown']);
     else if (entries.some((entry) => nodes.some((node) => hasCommittedAlone(node, entry))))
-      yield [outcome, 'committed'];
+      visit([outcome, 'committed']);
     else
       batch.set(
         operation,
         entries.map(([index]) => index),
       );
     if (batch.size < BATCH_WRITES) continue;
-    yield* judgeBatch(trace, batch, atNs);
+    judgeBatch(trace, batch, atNs).forEach(visit);
     batch.clear();
+    if (++batches === BATCHES_MAX) return true;
   }
-  yield* judgeBatch(trace, batch, atNs);
+  judgeBatch(trace, batch, atNs).forEach(visit);
+  return false;
 }
 
 function judgeBatch(
