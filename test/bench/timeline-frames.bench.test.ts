@@ -43,7 +43,7 @@ function traceFile(): string {
   const cli = path.join(root, 'src-main/cli/main.ts');
   execFileSync(
     process.execPath,
-    [cli, 'bench', 'trace', '--events', String(EVENTS), '--keep', file, '--json'],
+    [cli, 'bench', 'trace', '--events', String(EVENTS), '--trace', file, '--json'],
     {
       cwd: root,
       stdio: ['ignore', 'ignore', 'inherit'],

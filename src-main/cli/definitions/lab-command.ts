@@ -1,4 +1,4 @@
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 
 /**
  * The code of a command. It receives the arguments, the flags and the command, and returns the exit code, or nothing
@@ -52,15 +52,6 @@ export class LabCommand extends Command {
   /** Adds `--details`. `what` names the parts of the result that only this flag prints. */
   details(what: string): this {
     return this.option('--details', `also print ${what}`);
-  }
-
-  /** Keeps a renamed flag working, hidden from the help. A former switch sets the current flag to `implied`. */
-  formerFlag(flags: string, current: string, implied?: string): this {
-    const description = `an older name for \`${implied === undefined ? current : `${current} ${implied}`}\``;
-    const former = new Option(flags, description).hideHelp();
-    return this.addOption(former).on(`option:${former.name()}`, (value?: string) =>
-      this.setOptionValueWithSource(new Option(current).attributeName(), value ?? implied ?? true, 'cli'),
-    );
   }
 
   /** Marks a command that does not use the runs in the data folder, so that it need not wait for crash recovery. */

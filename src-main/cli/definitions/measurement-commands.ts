@@ -101,7 +101,6 @@ function addPlanCommand(program: LabCommand): void {
       'Recommend timers and a cluster size for your zones and disk. The command contacts no server.',
     )
     .option('--system <system>', `the system to plan for: ${formatList(PLAN_SYSTEMS, 'or')}`, 'etcd')
-    .formerFlag('--for <system>', '--system')
     .requiredOption('--zones <list>', 'the nodes in each zone, such as a=2,b=2,c=1', collect)
     .option(
       '--rtt <list>',
@@ -179,7 +178,6 @@ function addBenchCommand(program: LabCommand): void {
     .option('--trials <n>', 'split-votes: number of elections to simulate for each cluster', '100000')
     .option('--trace <file>', 'trace: save the trace to this file')
     .force(PROTECTED_TRACE)
-    .formerFlag('--keep <file>', '--trace')
     .json()
     .examples('bench throughput --clients 1,64', 'bench trace --events 100000 --trace bench.qlab')
     .manual('performance')

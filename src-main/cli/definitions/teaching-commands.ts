@@ -120,10 +120,8 @@ function addTestCommand(program: LabCommand): void {
     );
   command
     .option('--stages', 'run the stages in order, up to the first that fails')
-    .formerFlag('--course', '--stages')
     .option('--stage <name>', 'run one stage')
     .option('--from-stage <stage>', 'run the stages from this one on')
-    .formerFlag('--from <stage>', '--from-stage')
     .option('--keep-going', 'with --stages or --from-stage: continue after a stage fails')
     .option('--test-count <n>', 'repeat the test or each stage this many times, up to the first failure', '1')
     .option('--seed <n>', 'seed for the faults and the operations')

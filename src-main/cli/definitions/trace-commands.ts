@@ -73,7 +73,6 @@ function addQueryCommand(trace: LabCommand): void {
     .addOption(
       new Option('--format <format>', 'the format of the result').choices(['table', 'csv']).default('table'),
     )
-    .formerFlag('--csv', '--format', 'csv')
     .json()
     .examples('trace query run.qlab "select count(*) from event"')
     .manual('sql')

@@ -107,27 +107,34 @@ it('fails the first stage at a wrong echo', async () => {
 });
 
 it.each([
-  [['--keep-going'], 'use it with --stages or --from'],
+  [['--keep-going'], 'use it with --stages or --from-stage'],
   [['--stage', 'echo', '--keep-going'], 'without --stage'],
-  [['--stage', 'echo', '--from', 'elects'], 'either --stage'],
-  [['--from', 'nothing'], '--from-stage must be one of echo, elects'],
+  [['--stage', 'echo', '--from-stage', 'elects'], 'either --stage'],
+  [['--from-stage', 'nothing'], '--from-stage must be one of echo, elects'],
   [['--stages', '--keep-going', '--trace', 'run.qlab'], 'cannot be used with --trace'],
 ])('rejects %j', async (flags, reason) => {
   const { code, stderr } = await callCli('test', ...flags, ...MISBEHAVING);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(reason) });
 });
 
-it('starts at the stage of --from, and reports only once that the program cannot start', async () => {
-  const { code, stdout } = await runCli('test', '--from', 'elects', '--keep-going', ...MISBEHAVING, 'crash');
+it('starts at the stage of --from-stage, and reports only once that the program cannot start', async () => {
+  const { code, stdout } = await runCli(
+    'test',
+    '--from-stage',
+    'elects',
+    '--keep-going',
+    ...MISBEHAVING,
+    'crash',
+  );
   expect(code).toBe(1);
   expect(stdout.match(/^Stage \S+: .*?(?= \()/gm)).toEqual(['Stage elects: FAILED']);
   expect(stdout).toMatch(/Reason\nelects +FAILED .*code 7.*\n\S+ +not run\n/);
 });
 
-it('accepts --course, the released name of --stages', async () => {
+it('lists every stage in its JSON, also if the first one fails', async () => {
   const file = folder.write('exits.mjs', 'process.exit(3);');
   const program = ['--bin', process.execPath, file];
-  const { code, stdout } = await runCli('test', '--course', '--json', '--trace', folder.trace(), ...program);
+  const { code, stdout } = await runCli('test', '--stages', '--json', '--trace', folder.trace(), ...program);
   expect(code).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     ok: false,

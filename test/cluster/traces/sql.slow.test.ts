@@ -60,21 +60,26 @@ describe('trace query', () => {
 
   it('prints CSV that is safe for a spreadsheet and a terminal', async () => {
     const sql = `SELECT '=1+1' AS "@a", -1 << 60 AS b, char(27, 10) AS c, NULL AS d`;
-    const { stdout } = await query('v6.qlab', sql, '--csv');
+    const { stdout } = await query('v6.qlab', sql, '--format', 'csv');
     expect(stdout).toBe(`'@a,b,c,d\r\n'=1+1,-1152921504606846976,"\\u001b\n",\r\n`);
   });
 
   it('keeps negative numbers in CSV, and writes formulas as text', async () => {
     const sql = `SELECT -5 AS a, -1.5e-7 AS b, '-5' AS c, '-2+3' AS d, '+1' AS e, '-1e3' AS f`;
-    const { stdout } = await query('v6.qlab', sql, '--csv');
+    const { stdout } = await query('v6.qlab', sql, '--format', 'csv');
     expect(stdout.split('\r\n')[1]).toBe(`-5,-1.5e-7,-5,'-2+3,'+1,-1e3`);
   });
 
   it('prints every row as CSV, or none', async () => {
-    const all = await query('v6.qlab', `${NUMBERS} SELECT i FROM n LIMIT 25000`, '--csv');
+    const all = await query('v6.qlab', `${NUMBERS} SELECT i FROM n LIMIT 25000`, '--format', 'csv');
     expect(all).toMatchObject({ code: 0, stderr: '' });
     expect(all.stdout.trimEnd().split('\r\n')).toHaveLength(25_001);
-    const tooMany = await query('v6.qlab', `${NUMBERS} SELECT printf('%.*c', 1000, 'x') FROM n`, '--csv');
+    const tooMany = await query(
+      'v6.qlab',
+      `${NUMBERS} SELECT printf('%.*c', 1000, 'x') FROM n`,
+      '--format',
+      'csv',
+    );
     expect(tooMany).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('64 MiB') });
   });
 });

@@ -18,7 +18,7 @@ afterAll(() => {
 describe('quorum-lab bench trace', () => {
   it('records a simulated run with the given number of events, queries it at eight zoom levels, verifies it, and keeps the trace at the given path', async () => {
     const file = path.join(folder, 'kept.qlab');
-    const ran = await runCli('bench', 'trace', '--events', '20000', '--keep', file, '--json');
+    const ran = await runCli('bench', 'trace', '--events', '20000', '--trace', file, '--json');
     expect(ran).toMatchObject({ code: 0 });
     const result = JSON.parse(ran.stdout) as TraceBenchResult;
     expect(result.events).toBeGreaterThanOrEqual(20_000);

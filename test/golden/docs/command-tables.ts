@@ -12,8 +12,6 @@ interface Known {
 }
 
 const JSON_OPTION = '--json';
-/** The description that `LabCommand.formerFlag` gives a renamed flag. */
-const FORMER_FLAG = /^an older name for (.+)/;
 
 function everyCommand(): Known[] {
   return createProgram().commands.flatMap((command) => {
@@ -72,26 +70,13 @@ function optionsOf(known: Known): string {
       .map((argument) => [code(argumentText(argument)), '', argument.description]),
     ...command.options
       .filter(
-        ({ long, description, helpGroupHeading }) =>
-          !FORMER_FLAG.test(description) &&
-          long !== JSON_OPTION &&
-          helpGroupHeading !== GLOBAL_OPTIONS_HEADING,
+        ({ long, helpGroupHeading }) => long !== JSON_OPTION && helpGroupHeading !== GLOBAL_OPTIONS_HEADING,
       )
       .map((option) => [code(option.flags), defaultText(option), meaningOf(option)]),
   ];
   // The heading omits the program's name, so that links work however the command is invoked.
   const heading = `### ${known.name}`;
   return rows.length === 0 ? '' : [heading, table(['option', 'default', 'meaning'], rows)].join('\n\n');
-}
-
-function formerFlags(): string {
-  const rows = commands.flatMap(({ name, command }) =>
-    command.options.flatMap(({ flags, description }) => {
-      const current = FORMER_FLAG.exec(description)?.[1];
-      return current === undefined ? [] : [[code(name), code(flags), current]];
-    }),
-  );
-  return table(['command', 'older flag', 'current flag'], rows);
 }
 
 export const commandTables: Readonly<Record<string, TableMaker>> = {
@@ -101,5 +86,4 @@ export const commandTables: Readonly<Record<string, TableMaker>> = {
       .map(optionsOf)
       .filter((text) => text !== '')
       .join('\n\n'),
-  'former-flags': formerFlags,
 };

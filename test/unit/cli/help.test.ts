@@ -99,13 +99,6 @@ describe('the help', () => {
   });
 });
 
-it.each([
-  ['plan --zones a=3 --for vault', { system: 'vault' }],
-  ['bench trace --keep a.qlab', { trace: 'a.qlab' }],
-  ['trace query --csv a.qlab sql', { format: 'csv' }],
-  ['test --from elects', { fromStage: 'elects' }],
-  ['test --course', { stages: true }],
-  ['trace events a.qlab --text -q', { text: '-q' }],
-])('keeps the meaning of %s', (line, flags) => {
-  expect(parse(line).opts()).toMatchObject(flags);
+it('takes the value of a flag as it is, even if it looks like a global flag', () => {
+  expect(parse('trace events a.qlab --text -q').opts()).toMatchObject({ text: '-q' });
 });

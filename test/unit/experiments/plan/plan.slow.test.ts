@@ -62,7 +62,7 @@ describe('quorum-lab plan', () => {
 
   it('prints the recommendation first, then the tables, the error and the assumptions', async () => {
     const { code, stdout } = await plan(
-      '--for vault --zones a=2,b=1 --rtt 200ms --fsync metrics.txt --timers 1 --trials 3 --details',
+      '--system vault --zones a=2,b=1 --rtt 200ms --fsync metrics.txt --timers 1 --trials 3 --details',
     );
     expect(code).toBe(0);
     expect(stdout).toMatch(
@@ -87,7 +87,7 @@ describe('quorum-lab plan', () => {
   it.each([
     ['--zones a=2,b=1', 2, '--rtt: No round-trip time is given for a-b.'],
     ['--zones a=3 --fsync cut.txt', 2, 'cut.txt: The fsync histogram at line 1 of the scrape is cut off'],
-    ['--for nomad --zones a=3 --rtt 4s', 1, 'No setting of Nomad can be recommended'],
+    ['--system nomad --zones a=3 --rtt 4s', 1, 'No setting of Nomad can be recommended'],
   ])('explains why %s has no answer', async (flags, expectedCode, message) => {
     const { code, stdout, stderr } = await plan(flags);
     expect(stdout + stderr).toContain(message);
