@@ -188,9 +188,12 @@ export default defineConfig({
       // every start. It also leaves better-sqlite3 as the only dependency of an installed lab.
       externalizeDeps: {
         exclude: [
+          '@exodus/bytes',
           'commander',
           'csv-parse',
+          'fontkit',
           'msgpackr',
+          'pdfkit',
           'pino',
           'string-width',
           'tar',
