@@ -1,5 +1,5 @@
 /** Writes comma-separated values (RFC 4180) for spreadsheets and other programs. */
-import { replaceUnprintable } from './text-decoding.ts';
+import { replaceUnprintable } from './replace-unprintable.ts';
 
 export type CsvCell = string | number | bigint | null;
 

@@ -1,4 +1,4 @@
-import { replaceUnprintable } from './text-decoding.ts';
+import { replaceUnprintable } from './replace-unprintable.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',

@@ -1,7 +1,7 @@
 /** Describes where a node is in a run with zones. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { getRoundTripMs, getZoneOfNode, type Zones } from '../../trace/model/zones.ts';
-import { replaceUnprintable } from '../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 
 /** Returns the name of a node's zone, safe to display, or undefined if the run has no zones. */
 export function formatNodeZone(zones: Zones | undefined, node: NodeId): string | undefined {

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import type { InputFile } from '../../formats/files/input-file.ts';
 import { ExchangeError } from '../../formats/files/exchange-error.ts';
-import { replaceUnprintable } from '../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import type { LineLoss } from '../../trace/model/logged-warnings.ts';
 import type { LogFact } from '../facts/facts.ts';
 import type { FactLine, ServerLog } from './server-log.ts';

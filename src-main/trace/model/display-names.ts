@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import { isRecord } from '../../text/records.ts';
-import { replaceUnprintable } from '../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import { isNode, SOURCE_ID } from './events.ts';
 import type { TraceQueryFunction } from './queries/query-function.ts';
 

@@ -6,7 +6,7 @@
  */
 import type { decodeCommand } from '../../consensus/kv/command.ts';
 import type { OperationId } from '../../consensus/replica.ts';
-import { replaceUnprintable } from '../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Coverage } from './coverage/coverage.ts';
 import type { EventHeader, EventKind, EventPayload, Nanoseconds, TraceEvent } from './events.ts';

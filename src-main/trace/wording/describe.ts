@@ -1,6 +1,6 @@
 /** Turns events into one-sentence descriptions for users. This module does no I/O. */
 import { isRecord } from '../../text/records.ts';
-import { replaceUnprintable } from '../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import { pluralizePlain, stripWorkloadValuePadding } from '../../text/words.ts';
 import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';

@@ -2,7 +2,7 @@
  * The system whose members a run recorded, such as etcd. A system is not a protocol: several systems
  * implement Raft. A trace stores its system among the run's `versions`, which exports keep.
  */
-import { replaceUnprintable } from '../../../text/text-decoding.ts';
+import { replaceUnprintable } from '../../../text/replace-unprintable.ts';
 
 export interface RunSystem {
   readonly id: string;
