@@ -216,6 +216,7 @@ function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | Un
       findRevision(known, id);
     if (exercise === undefined)
       return `${file} is an attempt at "${id}", which is not a built-in exercise. Specify its file with --exercise.`;
+    if (exercise.problem !== undefined) return `${file} was not graded. ${exercise.problem}`;
     return { file, runId, ...withWording(await gradeTrace(exercise, ask), exercise) };
   });
 }

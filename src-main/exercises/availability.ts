@@ -4,6 +4,7 @@ import { getExerciseSystem } from './exercise-scenario.ts';
 
 /** Returns the reason why the exercise cannot run on this machine, or null if it can. */
 export async function explainUnavailableExercise(exercise: Exercise): Promise<string | null> {
+  if (exercise.problem !== undefined) return exercise.problem;
   const system = readSystem(getExerciseSystem(exercise));
   if (system.needsProgram === true) return 'An exercise cannot run your own program.';
   const found = await system.find?.();

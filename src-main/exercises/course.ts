@@ -8,10 +8,17 @@ import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { chooseUserDocument, listUserDocuments } from '../runtime/user-documents.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
-import { readYaml } from '../scenarios/yaml-file.ts';
+import { getYamlFieldLocation, readYaml } from '../scenarios/yaml-file.ts';
 import { readIntendedFormat } from '../text/file-formats.ts';
 import { isEarlierBuiltInExercise } from './earlier-copies.ts';
-import { exerciseSchema, toExerciseId, parseExercise, listBuiltInExercises } from './exercise.ts';
+import {
+  exerciseSchema,
+  findCulpritFlaw,
+  packedExerciseSchema,
+  toExerciseId,
+  parseExercise,
+  listBuiltInExercises,
+} from './exercise.ts';
 import { exerciseFileSchema, type Exercise, type ExerciseFields } from './exercise-fields.ts';
 import { findUserExercise, readUserExercise, withRevisionId } from './user-exercises.ts';
 import { describeUnknownWord, reportFlaw, type Flaw } from '../scenarios/problems/flaw.ts';
@@ -58,7 +65,14 @@ function buildPackSchema<Fields>(exercise: z.ZodType<Fields>) {
  */
 export const exercisePackFileSchema: z.ZodType = buildPackSchema(exerciseFileSchema);
 
-const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Course => {
+const packSchema = buildPackSchema(packedExerciseSchema);
+
+/** Resolves the exercises of a pack. `locate` returns the file and line of a field. */
+function toCourse(
+  pack: z.infer<typeof packSchema>,
+  context: z.RefinementCtx,
+  locate: (path: readonly PropertyKey[]) => string,
+): Course {
   const shipped = listBuiltInExercises();
   const exercises: Exercise[] = [];
   for (const [at, given] of pack.exercises.entries()) {
@@ -71,7 +85,14 @@ const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Co
       if ('message' in found) report(found);
       else if (exercises.some(({ id }) => id === found.id))
         report({ message: `the exercise "${found.id}" is listed twice` });
-      else exercises.push(found);
+      else {
+        const flaw = findCulpritFlaw(found);
+        const path = typeof given === 'string' ? ['files', given] : ['exercises', at];
+        exercises.push({
+          ...found,
+          ...(flaw && { problem: `${locate([...path, ...flaw.path])}: ${flaw.message}.` }),
+        });
+      }
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       report({ message: `your exercise "${String(given)}" has an error`, details: error.message });
@@ -79,7 +100,7 @@ const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Co
   }
   const { minutes = null, showAfter: showAfterMs = 0 } = pack;
   return { title: pack.title, minutes, showAfterMs, exercises };
-});
+}
 
 /** Looks for an exercise in the pack's `files`, then among the built-in ones, and then in the data folder. */
 function resolveName(
@@ -151,7 +172,12 @@ export function toOwnExerciseId(builtInId: string): string {
  * column.
  */
 export function parseCourse(file: string, text: string): Course {
-  if (readIntendedFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
+  if (readIntendedFormat(text) === 'quorum-lab/pack') {
+    const schema = packSchema.transform((pack, context) =>
+      toCourse(pack, context, (path) => getYamlFieldLocation(file, text, path)),
+    );
+    return readYaml(file, text, schema).value;
+  }
   const exercise = withDistinctId(parseExercise(file, text), listBuiltInExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }

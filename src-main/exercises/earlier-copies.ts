@@ -4,6 +4,16 @@
  */
 import { createHash } from 'node:crypto';
 import { omitDerivedFields, type Exercise } from './exercise-fields.ts';
+import type { EventPattern } from './faulty-event-schema.ts';
+
+/** The sentences that the first release of `planted-bug` had as its `culprit` fields. */
+const EARLIER_CULPRITS = new Map<string, EventPattern>([
+  ['n2 votes for n1 in term 1', { node: 'n2', event: 'vote', where: { candidate: 'n1', term: 1 } }],
+  ['n2 appends entry 1 of term 1', { node: 'n2', event: 'append', where: { first: 1, last: 1, term: 1 } }],
+  ['n2 removes entries', { node: 'n2', event: 'truncate' }],
+  ['n1 commits entry 1', { node: 'n1', event: 'commit', where: { to: 1 } }],
+  ['n2 saves a snapshot', { node: 'n2', event: 'snapshot', where: { stage: 'saved' } }],
+]);
 
 const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   'd4e07dc05e237a42', // ask-the-old-leader
@@ -42,4 +52,9 @@ export function isEarlierBuiltInExercise(exercise: Exercise): boolean {
   return EARLIER_FINGERPRINTS.has(
     createHash('sha256').update(JSON.stringify(exercise, omitDerivedFields)).digest('hex').slice(0, 16),
   );
+}
+
+/** Returns undefined for a `culprit` that is a sentence, unless a built-in exercise had that sentence. */
+export function toEventPattern(culprit: EventPattern | string): EventPattern | undefined {
+  return typeof culprit === 'string' ? EARLIER_CULPRITS.get(culprit) : culprit;
 }

@@ -5,7 +5,7 @@ import { durationSchema } from '../scenarios/language/durations.ts';
 import { stepSchema, stepTimingFields } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
 import { scenarioSchema } from '../scenarios/scenario.ts';
-import { faultyEventSchema } from './faulty-event-schema.ts';
+import { eventPatternSchema, faultyEventSchema } from './faulty-event-schema.ts';
 import { QUESTIONS_MAX } from './model/graded.ts';
 import { quizSchema } from './quiz.ts';
 import {
@@ -52,7 +52,7 @@ const asWritten: SchemaWrapper = (schema) =>
 const { cluster, workload } = scenarioSchema.shape;
 const { at, after, when, within } = stepTimingFields;
 
-function buildExerciseSchema(as: SchemaWrapper) {
+function buildExerciseSchema<Culprit>(as: SchemaWrapper, culprit: z.ZodType<Culprit>) {
   /** A step that clicks one of the exercise's buttons. */
   const press = z.strictObject({ offer: id, at, after, when, within });
   /**
@@ -104,7 +104,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
         z.strictObject({
           bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`),
           /** The first event that breaks a rule. */
-          culprit: faultyEventSchema,
+          culprit,
           /** The final hint, which says where to look. */
           hint: line,
           explain: z.string().trim().min(1).max(1_000),
@@ -211,7 +211,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
   });
 }
 
-export const exerciseFields = buildExerciseSchema(asWritten);
+export const exerciseFields = buildExerciseSchema(asWritten, faultyEventSchema);
 export type ExerciseFields = z.infer<typeof exerciseFields>;
 export type Question = ExerciseFields['questions'][number];
 
@@ -219,11 +219,13 @@ export type Question = ExerciseFields['questions'][number];
  * The exercise schema, including the full schemas of its embedded scenario fields. Used to generate the JSON
  * Schema.
  */
-export const exerciseFileSchema: z.ZodType = buildExerciseSchema((schema) => schema);
+export const exerciseFileSchema: z.ZodType = buildExerciseSchema((schema) => schema, eventPatternSchema);
 
 export interface Exercise extends ExerciseFields {
   /** Derived from the file name. */
   readonly id: string;
   /** The position of the selected planted bug in the exercise's list, starting at 1. Defaults to 1. */
   readonly drawn?: number;
+  /** Why this exercise of a pack can be neither run nor graded, with the file and line. */
+  readonly problem?: string;
 }

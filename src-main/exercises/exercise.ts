@@ -7,6 +7,7 @@ import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
+import { toEventPattern } from './earlier-copies.ts';
 import { findKeptFaultFlaws } from './faults/kept-faults.ts';
 import { findQuestionFlaws } from './question-flaws.ts';
 import { getSystem } from '../systems/systems.ts';
@@ -17,8 +18,8 @@ import { suggestOrList } from '../text/nearest-name.ts';
 import { describeUnknownWord, reportFlaw, type FieldFlaw, type Flaw } from '../scenarios/problems/flaw.ts';
 import { findScriptFlaw, listSteps } from './script-flaw.ts';
 
-/** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
-export const exerciseSchema = exerciseFields.superRefine((exercise, context) => {
+/** The schema of an exercise in a pack, which still opens if {@link findCulpritFlaw} rejects one of its exercises. */
+export const packedExerciseSchema = exerciseFields.superRefine((exercise, context) => {
   // The checks below rely on valid fields, and only the first error is reported.
   if (context.issues.length > 0) return;
   const report = (path: PropertyKey[], message: string): void => {
@@ -55,6 +56,23 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     if (flaw !== undefined) return reportFlaw(context, flaw);
   }
 });
+
+/** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
+export const exerciseSchema = packedExerciseSchema.superRefine((exercise, context) => {
+  const flaw = context.issues.length > 0 ? undefined : findCulpritFlaw(exercise);
+  if (flaw !== undefined) reportFlaw(context, flaw);
+});
+
+/** Returns the error for the first `culprit` that is a sentence, and so identifies no event. */
+export function findCulpritFlaw({ bugs = [] }: ExerciseFields): FieldFlaw | undefined {
+  const at = bugs.findIndex(({ culprit }) => toEventPattern(culprit) === undefined);
+  if (at < 0) return undefined;
+  return {
+    path: ['bugs', at, 'culprit'],
+    message:
+      'culprit cannot be a sentence; write the node, kind and fields of the event, as in { node: n2, event: vote, where: { candidate: n1 } }',
+  };
+}
 
 /**
  * Returns the steps of the solution, followed by the steps that meet the bonus objectives, if there are any.
@@ -149,11 +167,13 @@ function* unknownNames({
 
 /**
  * Returns the exercise with one of its planted bugs selected. An exercise without bugs is returned unchanged.
+ * Throws {@link FileError} if the exercise has a `problem`.
  *
  * @param number The index of the bug. It wraps around if it exceeds the number of bugs.
  */
 export function selectPlantedBug(exercise: Exercise, number: number): Exercise {
-  const { bugs, hints, explain } = exercise;
+  const { bugs, hints, explain, problem } = exercise;
+  if (problem !== undefined) throw new FileError(problem);
   const place = number % (bugs?.length ?? 1);
   const one = bugs?.[place];
   if (one === undefined) return exercise;

@@ -16,7 +16,7 @@ const KINDS = [...STATE_CHANGING_EVENT_KINDS].sort();
  */
 const TEXT_FIELDS: readonly string[] = ['reason', 'error', 'refused'];
 
-const eventPattern = z
+export const eventPatternSchema = z
   .strictObject({
     node: z
       .string()
@@ -53,10 +53,7 @@ const eventPattern = z
     }
   });
 
-export type EventPattern = z.infer<typeof eventPattern>;
+export type EventPattern = z.infer<typeof eventPatternSchema>;
 
-/**
- * Identifies the first incorrect event, either by a pattern of its fields or, in older exercise files, by the
- * start of its description (see `legacy-event-descriptions.ts`).
- */
-export const faultyEventSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);
+/** A sentence is kept as it is written, because the id of an exercise is a hash that covers it. */
+export const faultyEventSchema = z.union([eventPatternSchema, z.string().trim().min(1).max(400)]);

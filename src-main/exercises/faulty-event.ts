@@ -3,11 +3,10 @@
  * checked.
  */
 import { formatEventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
-import { parseLegacyReason } from '../trace/model/legacy-reasons.ts';
 import { formatTimestamp } from '../text/time-format.ts';
+import { toEventPattern } from './earlier-copies.ts';
 import type { EventPattern } from './faulty-event-schema.ts';
 import type { Exercise } from './exercise-fields.ts';
-import { getLegacyEventDescription } from './legacy-event-descriptions.ts';
 
 interface Found {
   readonly event: EventId;
@@ -19,30 +18,21 @@ interface Found {
   readonly of: EventId;
 }
 
-/**
- * How well an event matches the description given in the exercise file. `reworded` means that only the
- * wording of the event's reason differs.
- */
-type Match = 'exact' | 'reworded' | undefined;
-
 export class FirstRuleBreakingEventFinder {
   /**
    * One search for each of the exercise's planted bugs. All searches run at once, because the faulty event
    * occurs during setup, before the trace records which bug was selected.
    */
-  readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
+  readonly #searches: { readonly wanted: EventPattern | undefined; found?: Found }[];
 
   constructor({ bugs = [] }: Pick<Exercise, 'bugs'>) {
-    this.#searches = bugs.map(({ culprit }) => ({ wanted: culprit }));
+    this.#searches = bugs.map(({ culprit }) => ({ wanted: toEventPattern(culprit) }));
   }
 
   take(event: TraceEvent): void {
-    for (const search of this.#searches) {
-      if (search.exact !== undefined) continue;
-      const { wanted } = search;
-      const match = typeof wanted === 'string' ? matchPhrase(wanted, event) : matchPattern(wanted, event);
-      if (match !== undefined) search[match] ??= foundIn(event);
-    }
+    for (const search of this.#searches)
+      if (search.wanted !== undefined && matchesPattern(search.wanted, event))
+        search.found ??= foundIn(event);
   }
 
   /**
@@ -51,8 +41,7 @@ export class FirstRuleBreakingEventFinder {
    * @param drawn The bug's position in the exercise's list, starting at 1.
    */
   of(drawn: number): Found | undefined {
-    const search = this.#searches[drawn - 1];
-    return search?.exact ?? search?.reworded;
+    return this.#searches[drawn - 1]?.found;
   }
 }
 
@@ -77,21 +66,9 @@ export function describeWrongPick(picked: string, culprit: Found, picks: number)
   return `Not this event. ${clue}${time}`;
 }
 
-function matchPattern({ node, event: kind, where = {} }: EventPattern, event: TraceEvent): Match {
-  if (event.source !== node || event.kind !== kind) return undefined;
-  return Object.entries(where).every(([name, value]) => Reflect.get(event, name) === value)
-    ? 'exact'
-    : undefined;
-}
-
-function matchPhrase(phrase: string, event: TraceEvent): Match {
-  const { head, tail } = getLegacyEventDescription(event);
-  if (`${head}${tail ?? ''}`.startsWith(phrase)) return 'exact';
-  if (tail === undefined || !phrase.startsWith(head)) return undefined;
-  // The description in the exercise file includes a reason. If that text maps to a known reason code, the
-  // event must have the same code.
-  const code = parseLegacyReason(event.kind, event.source, phrase.slice(head.length))?.reasonCode;
-  return code === undefined || code === Reflect.get(event, 'reasonCode') ? 'reworded' : undefined;
+function matchesPattern({ node, event: kind, where = {} }: EventPattern, event: TraceEvent): boolean {
+  if (event.source !== node || event.kind !== kind) return false;
+  return Object.entries(where).every(([name, value]) => Reflect.get(event, name) === value);
 }
 
 function foundIn(event: TraceEvent): Found {

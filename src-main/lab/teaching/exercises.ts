@@ -173,7 +173,9 @@ export class ExerciseService {
   async #attemptSaved(runId: RunId, added?: Answer): Promise<ExerciseAttempt | null> {
     const ask = this.#runs.queryFunctionFor(runId);
     const name = await findExerciseId(ask);
-    const exercise = this.#courses.find(name);
+    const found = this.#courses.find(name);
+    // An exercise with a problem would give a wrong grade, which would replace the stored one.
+    const exercise = found?.problem === undefined ? found : undefined;
     const reading = exercise && (await gradeWholeTrace(exercise, ask));
     for (const { id, answers } of this.#results.finalAnswersIn(runId)) reading?.answerQuiz(id, answers);
     if (added !== undefined) reading?.answerQuiz(added.question, [added.choice]);

@@ -7,8 +7,8 @@ import { EXERCISE_TEXT } from './exercise-fixtures.ts';
 const TEXT = EXERCISE_TEXT.replace(
   /^setup: .*$/m,
   `bugs:
-  - { bug: commit-old-term, culprit: n1 commits entry 1, hint: n1, explain: It was too early }
-  - { bug: step-down-clears-vote, culprit: n2 votes for n1, hint: n2, explain: It had voted }
+  - { bug: commit-old-term, culprit: { node: n1, event: commit }, hint: n1, explain: It was too early }
+  - { bug: step-down-clears-vote, culprit: { node: n2, event: vote, where: { candidate: n1 } }, hint: n2, explain: It had voted }
 questions:
   - id: rule
     after: event
