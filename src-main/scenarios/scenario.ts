@@ -443,19 +443,14 @@ export function isBuiltInScenarioName(text: string): boolean {
 /**
  * Returns a built-in scenario. Throws {@link FileError} if the name is unknown.
  *
- * @param given The scenario's name. `course/` is accepted as an older name for `stages/`. The number of a
- *   stage is ignored, because it changes when a stage is added.
  * @param protocol The protocol to run with. A bug scenario may have a variant for that protocol.
  */
-export function loadBuiltInScenario(given: string, protocol?: string): BuiltInScenario {
-  const name = given.replace(/^course\//, 'stages/');
+export function loadBuiltInScenario(name: string, protocol?: string): BuiltInScenario {
   const names = namesIn(SUBFOLDERS.find((folder) => name.startsWith(folder)) ?? '');
   const own = name.replace('bugs/', `bugs/${protocol}-`);
-  const withoutNumber = (one: string): string => one.replace(/^stages\/\d+-/, 'stages/');
-  const found =
-    names.find((one) => one === own) ?? names.find((one) => withoutNumber(one) === withoutNumber(name));
+  const found = [own, name].find((one) => names.includes(one));
   if (found !== undefined) return loadShipped(found);
   throw new FileError(
-    `Unknown scenario "${given}".${suggestName(name, listScenarioNames())} "${formatCliCommand('scenarios')}" lists the built-in scenarios.`,
+    `Unknown scenario "${name}".${suggestName(name, listScenarioNames())} "${formatCliCommand('scenarios')}" lists the built-in scenarios.`,
   );
 }

@@ -12,7 +12,6 @@ import {
   listIncidentScenarios,
   listStages,
   listWhyScenarios,
-  loadBuiltInScenario,
 } from '../../../src-main/scenarios/scenario.ts';
 
 describe('a listed scenario', () => {
@@ -36,10 +35,6 @@ describe('a listed scenario', () => {
     const { name } = parseCall('startScenario', { name: stages[0]?.name }).params as { name: string };
     expect((await planScenario(name, {}, program)).program?.workload).toBe('echo');
     await expect(planScenario(name)).rejects.toThrow('needs your own program');
-  });
-
-  it('is also found under `course/`, the released name of the folder of stages', () => {
-    expect(loadBuiltInScenario('course/2-elects').scenario.title).toBe(stages[1]?.title);
   });
 
   it('has a summary that matches the whole file, although only the header is read', () => {

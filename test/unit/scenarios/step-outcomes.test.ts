@@ -1,6 +1,5 @@
 /** Tests `if`, `otherwise`, and the conditions and targets that the stages for programs build on. */
 import { describe, expect, it } from 'vitest';
-import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { simulateSteps, simulateWithFields } from './simulate-steps.ts';
 
 const simulateStage = (...steps: string[]) => simulateWithFields('stage: { hint: h, section: s },', steps);
@@ -43,11 +42,6 @@ describe('a stage', () => {
   it('stops if a write that it builds on is not acknowledged', async () => {
     const run = await simulateStage(CUT, 'put: { key: x, value: 1, node: n1, patience: 50ms, outcome: ok }');
     expect(run).toMatchObject({ failure: expect.stringContaining('no reply yet'), blame: 'setup' });
-  });
-
-  it('keeps its released names', () => {
-    expect(loadBuiltInScenario('course/9-figure-8').name).toMatch(/^stages\/\d+-figure-8$/);
-    expect(loadBuiltInScenario('stages/10-storm').name).toMatch(/-storm$/);
   });
 });
 
