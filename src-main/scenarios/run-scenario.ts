@@ -25,7 +25,7 @@ export type ClusterPlan = Pick<
   'header' | 'options' | 'folder' | 'program' | 'bug' | 'fork' | 'limits' | 'windows'
 >;
 
-export interface ScenarioRunOptions extends ClusterPlan {
+export interface ScenarioRunOptions extends ClusterPlan, Pick<StepRunConfig, 'source'> {
   scenario: Scenario;
   traceFile: string;
   /** The duration of a soak test. If absent, the soak steps run once. */
@@ -232,10 +232,10 @@ async function record(
   try {
     if (run.onSnapshot !== undefined) cluster.watch(SNAPSHOTS_PER_SECOND);
     run.onStarted?.(cluster);
-    const { scenario, options, header, forMs, onWait } = run;
+    const { scenario, source, options, header, forMs, onWait } = run;
     const soak = forMs === undefined ? {} : { forMs };
     performed = await runSteps(
-      { scenario, options, seed: header.seed, ...soak, signal, onWait },
+      { scenario, source, options, seed: header.seed, ...soak, signal, onWait },
       cluster,
       live,
     );

@@ -39,7 +39,7 @@ export interface TraceFinalizationProgress {
 
 export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
-  'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal' | 'onChecked'
+  'scenario' | 'source' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal' | 'onChecked'
 > &
   Pick<VirtualTimeScenarioPlan, 'forMs' | 'forks' | 'onSimulated' | 'onStep' | 'onClusterEvent'> & {
     /**

@@ -29,7 +29,7 @@ import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 import { resolveGroupPlan } from './language/groups.ts';
 import { resolveZones } from './language/zones.ts';
 
-export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep' | 'onFaults'> {
+export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'source' | 'onStep' | 'onFaults'> {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
   /** Defaults to Raft. */
@@ -206,7 +206,7 @@ export class VirtualTimeScenarioRun {
       onFaults: this.#plan.onFaults,
       stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
       ...(forMs === undefined ? {} : { forMs }),
-      ...(before === undefined ? {} : { isAlreadyRunning: true as const }),
+      ...(before === undefined ? { source: this.#plan.source } : { isAlreadyRunning: true as const }),
     };
     const performing =
       before === undefined

@@ -46,6 +46,11 @@ export function getYamlFieldLocation(file: string, text: string, path: readonly 
   return formatLocation(file, text, locateFlaw(parseDocument(text), text, { path, isKey: true }).from);
 }
 
+/** Returns the line, from 1, of the field at `path` in valid YAML text. */
+export function getYamlFieldLine(text: string, path: readonly PropertyKey[]): number {
+  return text.slice(0, locateFlaw(parseDocument(text), text, { path, isKey: true }).from).split('\n').length;
+}
+
 /** Creates the error for a range of the text. The range ends with its line by default. */
 type ErrorFactory = (flaw: Flaw, from: number, to?: number) => Error;
 

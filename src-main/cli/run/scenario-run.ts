@@ -57,6 +57,7 @@ export async function runScenarioWithFlags(
   const timer = isCutShort ? new AwakeTimer(() => ended.abort(), forMs) : undefined;
   const plan = {
     ...planned,
+    source: source.text,
     ...place,
     signal: ended.signal,
     ...(group === undefined ? {} : { group }),

@@ -11,6 +11,7 @@ import { findRestartHint } from '../../scenarios/forking/restart-hint.ts';
 import type { ScenarioStep } from '../../scenarios/language/step.ts';
 import { findEngineObstacle, type EngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { isSkipped } from '../../scenarios/performing/expectation-result.ts';
+import { findStepPaths } from '../../scenarios/language/step-paths.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
@@ -39,6 +40,7 @@ export async function previewScenario(
   let events = 0;
   const recorded = await recordSimulatedScenario({
     ...run,
+    source,
     folder,
     traceFile,
     onEvent: () => events++,
@@ -89,20 +91,10 @@ function explainWhyNotSimulated(scenario: Scenario): string | undefined {
 function locateSteps(text: string, scenario: Scenario): Map<ScenarioStep, PreviewedStep> {
   const document = parseDocument(text);
   const found = new Map<ScenarioStep, PreviewedStep>();
-  function visit(steps: readonly ScenarioStep[], list: readonly (string | number)[]): void {
-    for (const [at, step] of steps.entries()) {
-      const node = document.getIn([...list, at], true);
-      if (isNode(node) && node.range)
-        found.set(step, {
-          from: node.range[0],
-          to: text.slice(0, node.range[1]).trimEnd().length,
-          spans: [],
-        });
-      visit(step.repeat?.steps ?? [], [...list, at, 'repeat', 'steps']);
-      for (const [branch, block] of (step.parallel ?? []).entries())
-        visit(block, [...list, at, 'parallel', branch]);
-    }
+  for (const [step, stepPath] of findStepPaths(scenario.steps)) {
+    const node = document.getIn(stepPath, true);
+    if (isNode(node) && node.range)
+      found.set(step, { from: node.range[0], to: text.slice(0, node.range[1]).trimEnd().length, spans: [] });
   }
-  visit(scenario.steps, ['steps']);
   return found;
 }

@@ -21,6 +21,7 @@ import { leavesClusterRunning } from '../../scenarios/language/step.ts';
 import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
 import { CommandExecutor } from '../../control/command-executor.ts';
 import { runSteps, type StepsOutcome } from '../../scenarios/performing/run-steps.ts';
+import type { StepRunConfig } from '../../scenarios/performing/step-run-config.ts';
 import { listUnevaluatedExpectations } from '../../scenarios/performing/unevaluated-expectations.ts';
 import {
   evaluateProcessRun,
@@ -51,7 +52,7 @@ const REFUSED_LENGTH_MAX = 2_000;
  */
 const PERFORMED_MS_MAX = 1_000;
 
-export interface LiveRunPlan extends ClusterPlan {
+export interface LiveRunPlan extends ClusterPlan, Pick<StepRunConfig, 'source'> {
   scenario?: Scenario;
   /** The exercise that the scenario sets up or demonstrates. */
   exercise?: Exercise;
@@ -152,14 +153,15 @@ export class LiveRun {
     return run;
   }
 
-  #perform({ options, header }: LiveRunPlan, scenario: Scenario, events: LiveRunEvents): void {
+  #perform({ source, options, header }: LiveRunPlan, scenario: Scenario, events: LiveRunEvents): void {
     const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
     const ended = (error?: string): void => {
       // An open-ended scenario leaves the cluster running for the user.
       if (error === undefined && leavesClusterRunning(scenario.steps)) this.#isLeftRunning = true;
       else if (!this.#frozen.aborted) events.scenarioEnded(error);
     };
-    const performing = runSteps({ scenario, options, seed: header.seed, signal }, this.#cluster, this.#live);
+    const play = { scenario, source, options, seed: header.seed, signal };
+    const performing = runSteps(play, this.#cluster, this.#live);
     this.#performing = performing.catch(() => undefined);
     performing
       .then(

@@ -203,5 +203,5 @@ async function planOf(
     program,
   });
   const notice = toNotice(describeSetup(setup, scenario.cluster.profile));
-  return { ...plan, stopAtFinding, ...notice, ...toTraceLimits(asked) };
+  return { ...plan, source: source?.text, stopAtFinding, ...notice, ...toTraceLimits(asked) };
 }

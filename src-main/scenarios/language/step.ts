@@ -206,7 +206,7 @@ const modifiers = {
   awaited: z.literal(false, 'the only valid value is false').optional(),
   /**
    * `expected` means that the step must be rejected, and `allowed` that it may be. Any other string means
-   * that it must be rejected with a message containing that string.
+   * that it must be rejected with that code, or with a message containing that string.
    */
   refused: z.union([z.enum(['expected', 'allowed']), z.string().min(1)]).optional(),
   /** The step's action must time out. */

@@ -23,7 +23,8 @@ import { appliesToSystem } from '../language/system-id.ts';
 import type { StepNotice } from './client-call-runner.ts';
 import { captureWaitStartPosition, type WaitStartPosition } from './conditions.ts';
 import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
-import { containsText } from './contains-text.ts';
+import { findStepPaths } from '../language/step-paths.ts';
+import { getYamlFieldLine } from '../yaml-file.ts';
 import { describeStep } from './describe-step.ts';
 import { GivenLogsBuilder } from './given-logs-builder.ts';
 import { hasLeader, type ClusterObserver } from '../../control/live-state.ts';
@@ -321,6 +322,11 @@ class StepSequencer {
       (await this.#actor.expect(expectation, at?.step.within, at?.afterNs));
     if (this.#isOver) return;
     this.#evaluated.add(expectation);
+    if (!met.met && expectation.nodeDown?.saying !== undefined) {
+      const index = (at?.step.expect ?? this.#play.scenario.expect).indexOf(expectation);
+      const line = this.#describeLine(at?.step, ['expect', index, 'nodeDown', 'saying']);
+      met.measured += `; "saying"${line} must quote words of the node's error`;
+    }
     this.#take(at === undefined ? met : { ...met, step: at.number }, at?.step);
   }
 
@@ -366,15 +372,20 @@ class StepSequencer {
       rejection !== undefined &&
       (step.refused === 'expected' ||
         step.refused === rejection.code ||
-        containsText(rejection.message, step.refused));
-    this.#take(
-      {
-        text: `${describeStep(step)} is rejected${step.refused === 'expected' ? '' : `: "${step.refused}"`}`,
-        met: isWanted,
-        measured: rejection === undefined ? 'it was accepted' : describeFailure(rejection),
-      },
-      step,
-    );
+        rejection.message.toLowerCase().includes(step.refused.toLowerCase()));
+    const text = `${describeStep(step)} is rejected${step.refused === 'expected' ? '' : `: "${step.refused}"`}`;
+    let measured = rejection === undefined ? 'it was accepted' : describeFailure(rejection);
+    if (rejection !== undefined && !isWanted)
+      measured += `; to expect this rejection, write "refused: ${rejection.code}"${this.#describeLine(step, ['refused'])}`;
+    this.#take({ text, met: isWanted, measured }, step);
+  }
+
+  /** Returns " in line 7" for a field of a step or, without a step, of the scenario. Empty if there is no file. */
+  #describeLine(step: ScenarioStep | undefined, field: readonly PropertyKey[]): string {
+    const { scenario, source } = this.#play;
+    const path = step === undefined ? [] : findStepPaths(scenario.steps).get(step);
+    if (source === undefined || path === undefined) return '';
+    return ` in line ${getYamlFieldLine(source, [...path, ...field])}`;
   }
 
   async #repeat(

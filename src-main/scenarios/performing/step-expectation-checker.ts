@@ -24,7 +24,6 @@ import {
   type ClusterObserver,
   type ObservedClusterState,
 } from '../../control/live-state.ts';
-import { containsText } from './contains-text.ts';
 import type { ExpectationResult, Measurement } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
@@ -229,7 +228,7 @@ export class StepExpectationChecker {
     const matches = (node: NodeState | undefined): boolean =>
       node !== undefined &&
       ['failed', 'killed', 'stopped'].includes(node.status) &&
-      (saying === undefined || containsText(node.error ?? '', saying));
+      (saying === undefined || (node.error ?? '').toLowerCase().includes(saying.toLowerCase()));
     const met = await this.#becomesTrue(
       ({ state }) => matches(state.nodes.find((node) => node.id === id)),
       withinMs,

@@ -7,6 +7,8 @@ import type { ScenarioStep } from '../language/step.ts';
 
 export interface StepRunConfig {
   readonly scenario: Scenario;
+  /** The text of the file that the user ran, so that a message can name a line. */
+  readonly source?: string | undefined;
   readonly options: ProtocolOptions;
   /** The seed for all random choices. */
   readonly seed: number;
