@@ -112,26 +112,9 @@ export function renderFigureCsv(figure: Figure): string {
     ...rowsOf(`${toCsvName(name)}, published`, published),
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
-  const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds].map(toCsvHeader);
+  const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
   if (hasShares) header.push('Share of unanswered writes');
   if (hasOverloads) header.push('Overloaded trials');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
-}
-
-/** Other tools parse the CSV headers, so a measure keeps the title that it had in earlier releases. */
-const CSV_TITLES = Object.entries({
-  'Terms with two or more candidates and no winner': 'Split votes',
-  'Time without a working leader': 'Leaderless time',
-  'Ranges in an outage at once': 'Ranges unavailable at once',
-  'Nodes whose proposals were chosen': 'Servers whose proposals were chosen',
-  'Round trips between nodes per write': 'Round trips between servers per write',
-  'Nodes down while writes succeeded': 'Servers down while writes succeeded',
-  'Time that clients waited': 'Client downtime',
-  'Message rate of the whole cluster': 'Messages in the whole cluster',
-  'Time until a new request succeeds': 'Time until a new request is served after the crash',
-});
-
-function toCsvHeader(label: string): string {
-  return CSV_TITLES.reduce((header, [title, released]) => header.replace(title, released), label);
 }

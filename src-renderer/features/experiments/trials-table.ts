@@ -57,10 +57,7 @@ export async function buildTrialsTable(
       }
     }
   }
-  // Other tools parse these CSV headers, so keep the spelling "a second" that earlier releases used.
-  const names = measures.map(({ id, unit }) =>
-    unit === 'count' ? id : `${id} ${unit.replace('per second', 'a second')}`,
-  );
+  const names = measures.map(({ id, unit }) => (unit === 'count' ? id : `${id} ${unit}`));
   return {
     columns: [...parameters, ...(hasSystems ? ['ran on'] : []), 'trial', 'given up', ...names].map(
       (name) => ({ name }),

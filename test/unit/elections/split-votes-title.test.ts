@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
-import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
 import { MEASURES_BY_ID } from '../../../src-main/experiments/measures/measures.ts';
 import { nameColumn } from '../../../src-renderer/features/experiments/grid-points.ts';
 
-it('claims no split vote in the titles of `splitVotes`, and keeps its names in exported files', () => {
+it('claims no split vote in the titles of `splitVotes`, and exports columns that are named after the ids', () => {
   const { title } = MEASURES_BY_ID.get('splitVotes');
   const words = getVocabulary('raft');
   const columns = ['splitVotes', 'splitVoteRate'].map(nameColumn);
@@ -14,5 +13,4 @@ it('claims no split vote in the titles of `splitVotes`, and keeps its names in e
     'split votes',
     'split vote rate',
   ]);
-  expect(renderFigureCsv({ kind: 'cdf', xLabel: title, yLabel: 'y', series: [] })).toContain(',Split votes,');
 });

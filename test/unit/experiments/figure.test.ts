@@ -16,7 +16,6 @@ import type {
   FigureChoice,
 } from '../../../src-main/experiments/model/figure-choice.ts';
 import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
-import { MEASURES_BY_ID } from '../../../src-main/experiments/measures/measures.ts';
 import type { ParameterValue } from '../../../src-main/experiments/model/results.ts';
 import { summarizeGridPoint } from '../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
@@ -374,14 +373,4 @@ describe('the share of trials with an event', () => {
     const { texts } = drawFigure(figureOf('parameter', rows, '', CHANGES), ONE_COLUMN);
     expect(texts.filter(({ text }) => text.includes('temporarily'))).toHaveLength(count);
   });
-});
-
-it.each([
-  ['leaderless', 'Leaderless time'],
-  ['downtime', 'Client downtime'],
-  ['clusterMessages', 'Messages in the whole cluster'],
-  ['outage', 'Time until a new request is served after the crash'],
-])('keeps the released CSV header of %s', (id, header) => {
-  const figure = { ...figureOf('parameter', ROWS), yLabel: MEASURES_BY_ID.get(id).title };
-  expect(renderFigureCsv(figure)).toContain(`,${header},`);
 });
