@@ -21,13 +21,8 @@ export interface StagesJson {
   /** The rules of the last stage that ran. */
   readonly rules: ScenarioResult['rules'];
   /** Each requested stage, with the fields of its last run. A stage that did not run has `ok: false`, `runs: 0`, and empty `findings` and `rules`. */
-  readonly stages: readonly StageJson[];
+  readonly stages: readonly StageResult[];
 }
-
-export type StageJson = StageResult & {
-  /** The same as `verdict`, except that an inconclusive or interrupted stage is `failed`. */
-  readonly status: 'passed' | 'failed' | 'not-run';
-};
 
 export interface SimulationReport {
   /** The violations, sorted by seed. */
@@ -64,8 +59,6 @@ export interface ForkJson extends Partial<Omit<ScenarioResult, 'trace' | 'findin
   readonly forkedFrom: { readonly runId: string; readonly title: string; readonly atNs: number };
   /** The path of the new trace. */
   readonly trace: string;
-  /** The same as `trace` of `run`. */
-  readonly recorded?: ScenarioResult['trace'];
   /** Sentences that describe state of the original run that was not restored. */
   readonly notRestored: readonly string[];
   /** A sentence that describes what was verified to match the original run. */

@@ -35,7 +35,6 @@ import {
 import { readProgramFlags, type ProgramFlags } from './program-flags.ts';
 import { createTestScenario, readWorkloadFlag } from './test-scenario.ts';
 import { SCENARIO_FLAGS, type TestScenarioFlags } from '../definitions/maelstrom-flags.ts';
-import type { StageJson } from '../json/run-json.ts';
 import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
 interface TestFlags extends ProgramFlags, TestScenarioFlags {
@@ -199,8 +198,7 @@ function chooseStages({ stage, fromStage: from }: TestFlags): BuiltInScenario[] 
   return stages.slice(at, at + 1);
 }
 
-function toStageJson(result: StageResult): StageJson {
-  if (result.verdict !== 'not-run') return { status: result.ok ? 'passed' : 'failed', ...result };
+function toStageJson(result: StageResult): StageResult {
   const emptyRun = { ok: false, runs: 0, findings: [], rules: [] };
-  return { status: 'not-run', ...result, ...emptyRun };
+  return result.verdict === 'not-run' ? { ...result, ...emptyRun } : result;
 }

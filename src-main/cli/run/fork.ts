@@ -200,7 +200,6 @@ async function ofScenario(
     notRestored: [],
     same: describeReplayedEvents(sameEvents),
     sameEvents,
-    recorded: result.trace,
   };
 }
 
@@ -299,7 +298,6 @@ async function onProcesses(
       notRestored: start.restoration.notRestored,
       same: describeCommittedEntries(prepared, same),
       trace: traceFile,
-      recorded: result.trace,
     };
   } catch (error) {
     failure = describePastFailure(error);

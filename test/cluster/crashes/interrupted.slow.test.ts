@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { cli } from '../harness/run-cli.ts';
+import { cli, runCli } from '../harness/run-cli.ts';
 
 const SCENARIO = `format: quorum-lab/scenario
 version: 1
@@ -74,7 +74,9 @@ it('a fork on real processes shuts down gracefully at SIGTERM', async (context) 
   await lab(['--engine', 'simulation', '--for', '1s', '--trace', 'original.qlab']);
   const args = ['--at', '900ms', '--for', '10m', '--engine', 'process'];
   const { result } = await lab(args, /3 nodes, run/, 'original.qlab', { command: 'fork', signal: 'SIGTERM' });
-  expect(result).toMatchObject({ interrupted: true, recorded: { complete: true, gaps: 0 } });
+  expect(result).toMatchObject({ interrupted: true });
+  const { stdout } = await runCli('trace', 'info', (result as { trace: string }).trace, '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ status: 'complete', gaps: 0 });
 });
 
 it('an interrupted simulation reports its progress while it finishes', async (context) => {

@@ -56,7 +56,7 @@ it('passes only the first stage with the JavaScript starter', async () => {
   );
   const { ok, passed, stages } = JSON.parse(stdout);
   expect({ code, ok, passed }).toEqual({ code: 1, ok: false, passed: 1 });
-  expect(stages.slice(0, 3).map(({ name, status }) => `${name} ${status}`)).toEqual([
+  expect(stages.slice(0, 3).map(({ name, verdict }) => `${name} ${verdict}`)).toEqual([
     'echo passed',
     'elects failed',
     'replicates not-run',

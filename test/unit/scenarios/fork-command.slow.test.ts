@@ -74,7 +74,6 @@ describe('quorum-lab fork', () => {
     expect(JSON.parse(stdout)).toMatchObject({
       engine: 'simulation',
       trace: second,
-      recorded: { file: second },
     });
     expect(readFileSync(second).equals(older)).toBe(false);
     expect(traces()).toEqual(['first.qlab', 'second.qlab']);
