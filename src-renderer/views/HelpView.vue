@@ -4,7 +4,6 @@ import CommandsTable from '../features/help/CommandsTable.vue';
 import { SHORTCUTS_PAGE, useHelpStore } from '../features/help/help-store.ts';
 import HelpContents from '../features/help/HelpContents.vue';
 import MarkdownPage from '../features/help/MarkdownPage.vue';
-import { resolveHelpLocation } from '../features/help/moved-pages.ts';
 import type { HelpSearchResult } from '../features/help/search-index.ts';
 import { describeKind, useOpenDemonstration } from '../features/search/open-demonstration.ts';
 import { useBridge } from '../stores/bridge.ts';
@@ -81,9 +80,7 @@ if (wanted.value !== '') void prepare();
 watch(
   [() => wantedPage.value ?? help.pages[0]?.name, wantedSection],
   ([page, at]) => {
-    if (page === undefined) return;
-    const place = resolveHelpLocation({ page, ...(at !== null && { section: at }) });
-    void load(place.page, place.section);
+    if (page !== undefined) void load(page, at ?? undefined);
   },
   { immediate: true },
 );

@@ -1,21 +1,17 @@
 /**
  * `npm run rewrite -- release`: adds the commit that is checked out to the releases in `test/golden/releases`. It
- * extends the lists of scenarios and SQL results, and stores a finished folder of each command with `--out`.
+ * replaces the lists of scenarios, SQL results and pages, and stores a finished folder of each command with `--out`.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { formatGeneratedFile } from '../golden/formatted.ts';
+import { storeExercises } from './exercise-copies.ts';
+import { listManualPages, RELEASED_PAGES_FILE } from './manual-pages.ts';
 import { recordOutFolder } from './record-out-folder.ts';
-import { extendScenarioList } from './scenario-flags.ts';
+import { listScenarios } from './scenario-flags.ts';
 import { listSqlResults } from './sql-results.ts';
-import {
-  getOutFolder,
-  OUT_COMMANDS,
-  readScenarioList,
-  SCENARIO_LIST_FILE,
-  SQL_RESULTS_FILE,
-} from './stored-releases.ts';
+import { getOutFolder, OUT_COMMANDS, SCENARIO_LIST_FILE, SQL_RESULTS_FILE } from './stored-releases.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const git = (...args: string[]): string => execFileSync('git', args, { cwd: root }).toString().trim();
@@ -34,11 +30,13 @@ if (git('status', '--porcelain', 'src-main', 'resources') !== '')
   );
 
 const lists = {
-  [SCENARIO_LIST_FILE]: await extendScenarioList(readScenarioList()),
+  [SCENARIO_LIST_FILE]: await listScenarios(),
+  [RELEASED_PAGES_FILE]: listManualPages(),
   [SQL_RESULTS_FILE]: listSqlResults(),
 };
 for (const [file, list] of Object.entries(lists))
   writeFileSync(file, await formatGeneratedFile(file, JSON.stringify(list)));
+storeExercises(release, path.join(root, 'resources/exercises'));
 for (const name of Object.keys(OUT_COMMANDS) as (keyof typeof OUT_COMMANDS)[])
   recordOutFolder(path.join(root, 'src-main/cli/main.ts'), name, folder);
 console.log(`Stored the release ${release}. Review the changes in test/golden/releases, and commit them.`);

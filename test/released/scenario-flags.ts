@@ -24,19 +24,16 @@ export interface ScenarioList {
   readonly stages: readonly string[];
 }
 
-/** Adds the names and probes of this checkout to the list of the earlier releases. */
-export async function extendScenarioList(earlier: ScenarioList): Promise<ScenarioList> {
-  const probes = [...new Set([...earlier.probes, ...listProbes()])];
-  const names = [...earlier.groups.flatMap((group) => group.names), ...RUNNABLE_FOLDERS.flatMap(listNames)];
+export async function listScenarios(): Promise<ScenarioList> {
+  const probes = listProbes();
   const groups = new Map<string, { names: string[]; refused: string[] }>();
-  for (const name of new Set(names)) {
+  for (const name of RUNNABLE_FOLDERS.flatMap(listNames)) {
     const refused = [...(await findRefusals(name, probes)).keys()];
     const group = groups.get(refused.join()) ?? { names: [], refused };
     group.names.push(name);
     groups.set(refused.join(), group);
   }
-  const stages = [...new Set([...earlier.stages, ...listNames('stages/')])];
-  return { probes, groups: [...groups.values()], stages };
+  return { probes, groups: [...groups.values()], stages: listNames('stages/') };
 }
 
 function listNames(folder: (typeof RUNNABLE_FOLDERS)[number]): string[] {

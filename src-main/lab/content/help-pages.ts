@@ -29,12 +29,16 @@ export function listHelpPages(): HelpPageSummary[] {
   ];
 }
 
-/** Returns the Markdown of a page. A link can also open the developers' pages, which Help does not list. */
+/**
+ * Returns the Markdown of a page, or of the contents if the page is unknown. A link can also open the developers'
+ * pages, which Help does not list.
+ */
 export function readHelpPage(name: string): string {
   if (name === LICENCES_PAGE) return formatLicencesPage();
   const file = name === CONTENTS_PAGE ? 'README' : name;
   const folder = getManualFolder();
-  if (!existsSync(path.join(folder, `${file}.md`))) throw new Error(`There is no help page "${name}".`);
+  if (name !== CONTENTS_PAGE && !existsSync(path.join(folder, `${file}.md`)))
+    return `**There is no page “${name}”.** Search Help, or choose a page below.\n\n${readHelpPage(CONTENTS_PAGE)}`;
   return withPictures(adaptCliCommandsToInstallation(readManualPage(file).markdown), folder);
 }
 

@@ -4,7 +4,7 @@ import { stemmer } from 'stemmer';
 import type { Demonstration, HelpPageSummary } from '../../../src-main/api/index.ts';
 import { guessSubject } from './consensus-terms.ts';
 import { DemonstrationIndex } from './demonstration-index.ts';
-import { parseHelpLink } from './moved-pages.ts';
+import { parseHelpLink } from './help-link.ts';
 import { listSynonyms, toSearchWords } from './search-terms.ts';
 import type { HelpSection } from './sections.ts';
 

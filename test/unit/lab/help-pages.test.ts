@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { listHelpPages, readHelpPage } from '../../../src-main/lab/content/help-pages.ts';
-import { MOVED_LINKS, resolveHelpLocation } from '../../../src-renderer/features/help/moved-pages.ts';
 import { searchHelp } from '../../../src-renderer/features/help/search-index.ts';
-import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
+import { RELEASED_PAGES_FILE } from '../../released/manual-pages.ts';
 import { index, pages } from './help-index.ts';
 
 const folder = path.resolve(import.meta.dirname, '../../../resources/docs');
@@ -23,44 +22,31 @@ it('Help opens on the contents, which link to every page', () => {
   expect(pages.filter(({ name }) => !contents.includes(`](${name}.md)`))).toEqual([]);
 });
 
-it('an unknown page is an error', () => {
-  expect(() => readHelpPage('nothing')).toThrow('There is no help page "nothing".');
+it('an unknown page opens the contents, and says so', () => {
+  expect(readHelpPage('nothing')).toBe(
+    `**There is no page “nothing”.** Search Help, or choose a page below.\n\n${readHelpPage('contents')}`,
+  );
 });
 
-describe('a page of a released manual', () => {
-  const released = Object.entries(
-    JSON.parse(readFileSync(path.join(import.meta.dirname, '../../golden/docs/released-pages.json'), 'utf8')),
-  ) as [string, { title: string; sections: string }][];
+it('every page of the last release still exists', () => {
+  const released = JSON.parse(readFileSync(RELEASED_PAGES_FILE, 'utf8')) as string[];
+  expect(pages.map(({ name }) => name)).toEqual(expect.arrayContaining(released));
+});
 
-  it.each(released)('still opens, also from a link to a section: %s', (page, { sections }) => {
-    const links = [{ page }, ...(sections.match(/\S+/g) ?? []).map((section) => ({ page, section }))];
-    const names = [...pages.map(({ name }) => name), ...DEVELOPER_PAGES];
-    expect(links.filter((link) => !names.includes(resolveHelpLocation(link).page))).toEqual([]);
-  });
+it.each([
+  ['trace-format.md#how-a-trace-stores-a-fault', 'trace-format#how-a-trace-stores-a-fault'],
+  ['faults.md#no-such-section', 'faults'],
+])('a search for the link %s finds only %s', (link, id) => {
+  expect(searchHelp(index, link, 5)).toMatchObject([{ id }]);
+});
 
-  it('moved to a section that exists', () => {
-    const broken = [...MOVED_LINKS.values()].filter((link) => {
-      const [name] = link.split('#');
-      return !splitIntoSections({ name, title: name }, readHelpPage(name)).some(({ id }) => id === link);
-    });
-    expect(broken).toEqual([]);
-  });
-
-  it.each([
-    ['exchange.md#import-a-jepsen-history', 'sharing#import-a-jepsen-history'],
-    ['faults.md#how-a-trace-stores-a-fault', 'trace-format#how-a-trace-stores-a-fault'],
-    ['exchange.md#no-such-section', 'sharing'],
-    ['faults.md#no-such-section', 'faults'],
-  ])('opens %s at %s', (link, id) => {
-    expect(searchHelp(index, link, 5)).toMatchObject([{ id }]);
-  });
-
-  it.each(released.filter(([page]) => !DEVELOPER_PAGES.includes(page)))(
-    'is found by its file name and by its title: %s',
-    (page, { title }) => {
-      const now = resolveHelpLocation({ page });
-      expect(searchHelp(index, `resources/docs/${page}.md`, 5)).toMatchObject([now]);
-      expect(searchHelp(index, title, 5).map((hit) => hit.page)).toContain(now.page);
-    },
-  );
+it('a search finds the page of every link to the manual in the schema files', () => {
+  const schemas = path.join(folder, '../schemas');
+  const text = readdirSync(schemas)
+    .map((file) => readFileSync(path.join(schemas, file), 'utf8'))
+    .join('\n');
+  const links = [...new Set(text.match(/resources\/docs\/[\w-]+\.md(#[\w-]+)?/g))];
+  expect(links).not.toEqual([]);
+  for (const link of links)
+    expect(searchHelp(index, link, 5)).toMatchObject([{ id: path.basename(link).replace('.md', '') }]);
 });

@@ -1,4 +1,4 @@
-/** Checks that the built-in scenarios of every release still resolve, and accept what they accepted. */
+/** Checks that the built-in scenarios of the last release still resolve, and accept what they accepted. */
 import { describe, expect, it } from 'vitest';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { findRefusals } from '../../released/scenario-flags.ts';
