@@ -67,22 +67,15 @@ type Options = BehaviourOptions & ReplicationOptions;
 /** Keeps a quotient that should be whole from being rounded down by a floating-point error. */
 const ROUNDING_ERROR = 1e-6;
 
-/**
- * Returns an error message that starts with the option's name, or undefined if the options are valid. A stored
- * schedule may lack them.
- */
-export function validateBehaviourOptions(options: Partial<BehaviourOptions>): string | undefined {
-  const {
-    electionTimer,
-    ticksPerHeartbeat,
-    stepDownAfter,
-    diskStallTimeoutMs,
-    syncsPerAppend,
-    syncsPerVote,
-  } = {
-    ...DEFAULT_BEHAVIOUR_OPTIONS,
-    ...options,
-  };
+/** Returns an error message that starts with the option's name, or undefined if the options are valid. */
+export function validateBehaviourOptions({
+  electionTimer,
+  ticksPerHeartbeat,
+  stepDownAfter,
+  diskStallTimeoutMs,
+  syncsPerAppend,
+  syncsPerVote,
+}: BehaviourOptions): string | undefined {
   if (!ELECTION_TIMER_KINDS.includes(electionTimer))
     return `electionTimer must be random, ticks or polling, but it is ${electionTimer}`;
   if (!(Number.isSafeInteger(ticksPerHeartbeat) && ticksPerHeartbeat >= 1))

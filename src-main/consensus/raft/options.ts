@@ -70,7 +70,9 @@ export function resolveRaftOptions(given: RaftOptionsInput): RaftOptions {
  * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
  * valid. The message starts with the option's name.
  */
-export function validateRaftOptions(options: RaftOptions): string | undefined {
+export function validateRaftOptions(given: RaftOptions): string | undefined {
+  // A stored schedule lacks the options that were added after it was saved.
+  const options = { ...RAFT_DEFAULTS, ...given };
   return (
     validateReplicationOptions(options) ?? validatePriorities(options) ?? validateBehaviourOptions(options)
   );
