@@ -176,6 +176,8 @@ export * from '../trace/model/faults/effects.ts';
 export { explainMissingFault, getAbilities, type Ability } from '../trace/model/coverage/abilities.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
 export * from '../trace/wording/describe-fault.ts';
+export * from '../trace/wording/faults/catalogue.ts';
+export type { FaultFormField } from '../trace/wording/faults/fault-description.ts';
 export { parseRecordedFault } from '../trace/model/faults/recorded-fault.ts';
 export {
   hasBallots,

@@ -10,7 +10,7 @@ import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/
 import { formatMeasurement, formatPercent, formatShortSize } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
 import { formatFaultKind } from '../trace/wording/fault-nouns.ts';
-import type { FaultSummary } from '../trace/wording/fault-titles.ts';
+import type { FaultSummary } from '../trace/wording/faults/fault-description.ts';
 import type { RunAudit, WriteLosses } from './check-finished-run.ts';
 import type { GroupFinding } from './combine-group-checks.ts';
 import type { GroupsResult } from './group-totals.ts';

@@ -26,6 +26,11 @@ export function formatList(names: readonly string[], conjunction: 'and' | 'or' =
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
+/** Puts the names before a phrase, in which `%` stands for `was` or `were`. */
+export function conjugate(phrase: string, names: readonly string[]): string {
+  return `${formatList(names)} ${phrase.replace('%', names.length === 1 ? 'was' : 'were')}`;
+}
+
 /** Removes the dots with which the workload pads its values, such as `c1/34.....`. Other dots are kept. */
 export function stripWorkloadValuePadding(text: string): string {
   return text.replace(/(\bc\d{1,9}\/\d{1,15})\.{2,}…?/g, '$1');

@@ -2,7 +2,8 @@
 import { getFaultName, haltsNode, isInferredFault, takesNodeDown } from '../../api/index.ts';
 import type { FaultRow, LaneSegment, NodeId } from '../../api/index.ts';
 import type { LaneMark, LanePicture } from '../../formats/model/lane-picture.ts';
-import { formatFaultSize, isWanDelay } from '../../trace/wording/fault-titles.ts';
+import { formatFaultSize } from '../../trace/wording/fault-titles.ts';
+import { isWanDelay } from '../../trace/wording/faults/recorded-parameters.ts';
 import { isolatesNode } from '../wording/fault-phrases.ts';
 
 /** The labels of a member that is down, by the type of the fault. */

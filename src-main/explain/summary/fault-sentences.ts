@@ -10,17 +10,13 @@ import {
   type Rounding,
 } from '../../api/index.ts';
 import type { IncidentClaim, ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
+import { conjugate } from '../../text/words.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
-import {
-  capitalizeClause,
-  conjugate,
-  describeInjection,
-  mergeAlikeFaults,
-} from '../wording/fault-phrases.ts';
+import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import type { FaultSummary } from '../wording/faults.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import type { TimedSentence } from './sequence-of-events.ts';

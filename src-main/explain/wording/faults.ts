@@ -4,11 +4,8 @@ import { describeFaultEffect, formatFaultTitle } from '../../trace/wording/fault
 
 // The window may import `explain`, but not `trace`.
 export { formatFaultTargets } from '../../trace/wording/fault-targets.ts';
-export {
-  describeFaultEffect,
-  formatFaultTitle,
-  type FaultSummary,
-} from '../../trace/wording/fault-titles.ts';
+export { describeFaultEffect, formatFaultTitle } from '../../trace/wording/fault-titles.ts';
+export type { FaultSummary } from '../../trace/wording/faults/fault-description.ts';
 
 /** An active fault or unavailable node, with its description and the command that heals it. */
 export interface ActiveFaultOrOutage {

@@ -11,6 +11,7 @@ import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault
 import { faultSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { Region } from '../../trace/model/faults/regions.ts';
 import { GROUP_NODES_MAX } from '../../trace/model/groups.ts';
+import type { FaultKeyword } from '../../trace/wording/faults/fault-description.ts';
 import { durationSchema } from './durations.ts';
 import {
   distributionSchema,
@@ -53,14 +54,14 @@ const messages = z
   .transform((given) => (Array.isArray(given) ? given : [given]));
 
 const on = { on: linkSelectorSchema };
+/** The fields of a fault that can be limited to some types of message. */
 const some = { ...on, messages: messages.optional() };
 
-function onlyOf(types: readonly string[] | undefined): { messages?: string[] } {
-  return types === undefined ? {} : { messages: [...types] };
-}
-
-function onLinks(choices: readonly LinkSelector[], fault: LinkFaultParameters): UnresolvedFault {
-  return { kind: 'links', on: choices, fault };
+function onLinks(
+  { on, messages }: { readonly on: readonly LinkSelector[]; readonly messages?: string[] },
+  fault: LinkFaultParameters,
+): UnresolvedFault {
+  return { kind: 'links', on, fault: { ...fault, ...(messages && { messages }) } };
 }
 
 function onNode(node: NodeTarget, fault: NodeFaultParameters): UnresolvedFault {
@@ -111,9 +112,7 @@ const delayForm = z
     },
   )
   .transform((form): UnresolvedFault =>
-    'wan' in form
-      ? { kind: 'regions', regions: form.wan }
-      : onLinks(form.on, { type: 'delay', delay: form.by, ...onlyOf(form.messages) }),
+    'wan' in form ? { kind: 'regions', regions: form.wan } : onLinks(form, { type: 'delay', delay: form.by }),
   );
 
 const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optional() };
@@ -135,8 +134,8 @@ const killSchema = z
   )
   .transform((form): UnresolvedFault => {
     if (typeof form === 'string') return onNode(form, { type: 'kill' });
-    const { node, at: point, nth: times } = form;
-    return onNode(node, { type: 'kill', point, ...(times === undefined ? {} : { nth: times }) });
+    const { node, at: point, ...occurrence } = form;
+    return onNode(node, { type: 'kill', point, ...occurrence });
   });
 
 /** Returns the schema for a fault whose only parameter is its target node. */
@@ -146,48 +145,15 @@ function plain(
   return faultTargetSchema.transform((node): UnresolvedFault => onNode(node, { type }));
 }
 
-const failingSync = z
-  .union([faultTargetSchema, z.strictObject({ node: faultTargetSchema, ...nth })])
-  .transform((form): UnresolvedFault => {
-    const { node, nth: times } = typeof form === 'string' ? { node: form, nth: undefined } : form;
-    return onNode(node, { type: 'failing-sync', ...(times === undefined ? {} : { nth: times }) });
-  });
-
-const powerLoss = z
-  .union([
-    faultTargetSchema,
-    z.strictObject({ node: faultTargetSchema, kept: z.number().min(0).max(1).optional(), ...nth }),
-  ])
-  .transform((form): UnresolvedFault => {
-    if (typeof form === 'string') return onNode(form, { type: 'power-loss' });
-    const { node, kept, nth: times } = form;
-    return onNode(node, {
-      type: 'power-loss',
-      ...(kept === undefined ? {} : { kept }),
-      ...(times === undefined ? {} : { nth: times }),
+/** Returns the schema for a fault on a node whose parameters are optional, and are stored as they are written. */
+function withOptions(type: 'failing-sync' | 'power-loss' | 'bit-rot', options: z.ZodRawShape) {
+  return z
+    .union([faultTargetSchema, z.strictObject({ node: faultTargetSchema, ...options })])
+    .transform((form) => {
+      const { node, ...parameters } = typeof form === 'string' ? { node: form } : form;
+      return onNode(node, { type, ...parameters });
     });
-  });
-
-const bitRot = z
-  .union([
-    faultTargetSchema,
-    z.strictObject({
-      node: faultTargetSchema,
-      file: z
-        .enum(['log', 'wal', 'state', 'snapshot'], 'the file must be log, wal, state or snapshot')
-        .optional(),
-      seed: z.int().min(0).max(0xffffffff).optional(),
-    }),
-  ])
-  .transform((form): UnresolvedFault => {
-    if (typeof form === 'string') return onNode(form, { type: 'bit-rot' });
-    const { node, file, seed } = form;
-    return onNode(node, {
-      type: 'bit-rot',
-      ...(file === undefined ? {} : { file }),
-      ...(seed === undefined ? {} : { seed }),
-    });
-  });
+}
 
 /** The schema of each fault, keyed by its field name in a step. */
 export const FAULT_SCHEMAS = {
@@ -199,17 +165,13 @@ export const FAULT_SCHEMAS = {
   delay: delayForm,
   loss: z
     .strictObject({ ...some, share: fractionSchema })
-    .transform(({ on, share, messages: types }) => onLinks(on, { type: 'loss', share, ...onlyOf(types) })),
+    .transform((form) => onLinks(form, { type: 'loss', share: form.share })),
   duplicate: z
     .strictObject({ ...some, share: fractionSchema })
-    .transform(({ on, share, messages: types }) =>
-      onLinks(on, { type: 'duplicate', share, ...onlyOf(types) }),
-    ),
+    .transform((form) => onLinks(form, { type: 'duplicate', share: form.share })),
   reorder: z
     .strictObject({ ...some, share: fractionSchema, by: durationSchema })
-    .transform(({ on, share, by, messages: types }) =>
-      onLinks(on, { type: 'reorder', share, byMs: by, ...onlyOf(types) }),
-    ),
+    .transform((form) => onLinks(form, { type: 'reorder', share: form.share, byMs: form.by })),
   rate: z
     .strictObject({
       ...on,
@@ -218,21 +180,15 @@ export const FAULT_SCHEMAS = {
         .min(100, 'must be at least 100 bytes per second')
         .max(1e9),
     })
-    .transform(({ on, bytesPerSecond }) => onLinks(on, { type: 'rate', bytesPerSecond })),
-  clog: z
-    .strictObject(some)
-    .transform(({ on, messages: types }) => onLinks(on, { type: 'clog', ...onlyOf(types) })),
+    .transform((form) => onLinks(form, { type: 'rate', bytesPerSecond: form.bytesPerSecond })),
+  clog: z.strictObject(some).transform((form) => onLinks(form, { type: 'clog' })),
   replay: z
     .strictObject({ ...some, share: fractionSchema, after: durationSchema })
-    .transform(({ on, share, after, messages: types }) =>
-      onLinks(on, { type: 'replay', share, afterMs: after, ...onlyOf(types) }),
-    ),
-  hold: z
-    .strictObject(some)
-    .transform(({ on, messages: types }) => onLinks(on, { type: 'hold', ...onlyOf(types) })),
+    .transform((form) => onLinks(form, { type: 'replay', share: form.share, afterMs: form.after })),
+  hold: z.strictObject(some).transform((form) => onLinks(form, { type: 'hold' })),
   corrupt: z
     .strictObject({ ...on, share: fractionSchema })
-    .transform(({ on, share }) => onLinks(on, { type: 'corrupt', share })),
+    .transform((form) => onLinks(form, { type: 'corrupt', share: form.share })),
   reset: z
     .strictObject({
       ...on,
@@ -241,18 +197,18 @@ export const FAULT_SCHEMAS = {
         abort: true,
       }),
     })
-    .transform(({ on, every }) => onLinks(on, { type: 'reset', everyMs: every })),
-  halfOpen: z.strictObject(on).transform(({ on }) => onLinks(on, { type: 'half-open' })),
+    .transform((form) => onLinks(form, { type: 'reset', everyMs: form.every })),
+  halfOpen: z.strictObject(on).transform((form) => onLinks(form, { type: 'half-open' })),
   slice: z
     .strictObject({
       ...on,
       bytes: z.int().min(1, 'a slice must be at least 1 byte').max(65_536),
       gap: durationSchema,
     })
-    .transform(({ on, bytes, gap }) => onLinks(on, { type: 'slice', bytes, gapMs: gap })),
+    .transform((form) => onLinks(form, { type: 'slice', bytes: form.bytes, gapMs: form.gap })),
   slowClose: z
     .strictObject({ ...on, by: durationSchema })
-    .transform(({ on, by }) => onLinks(on, { type: 'slow-close', ms: by })),
+    .transform((form) => onLinks(form, { type: 'slow-close', ms: form.by })),
   kill: killSchema,
   stop: plain('stop'),
   pause: plain('pause'),
@@ -287,7 +243,7 @@ export const FAULT_SCHEMAS = {
   slowRestore: z
     .strictObject({ node: faultTargetSchema, by: durationSchema })
     .transform(({ node, by }) => onNode(node, { type: 'slow-restore', byMs: by })),
-  failingSync,
+  failingSync: withOptions('failing-sync', nth),
   fullDisk: z
     .union([
       faultTargetSchema,
@@ -299,12 +255,17 @@ export const FAULT_SCHEMAS = {
         : onNode(form.node, { type: 'full-disk', bytesLeft: form.bytesLeft }),
     ),
   lyingDisk: plain('lying-disk'),
-  powerLoss,
-  bitRot,
+  powerLoss: withOptions('power-loss', { kept: z.number().min(0).max(1).optional(), ...nth }),
+  bitRot: withOptions('bit-rot', {
+    file: z
+      .enum(['log', 'wal', 'state', 'snapshot'], 'the file must be log, wal, state or snapshot')
+      .optional(),
+    seed: z.int().min(0).max(0xffffffff).optional(),
+  }),
   staleDisk: plain('stale-disk'),
   wipedDisk: plain('wiped-disk'),
   fault: faultSchema.transform((fault): UnresolvedFault => ({ kind: 'whole', fault })),
-} as const satisfies Record<string, z.ZodType<UnresolvedFault>>;
+} as const satisfies Record<FaultKeyword | 'isolate' | 'fault', z.ZodType<UnresolvedFault>>;
 
 export type FaultFieldName = keyof typeof FAULT_SCHEMAS;
 export const FAULT_FIELDS = Object.keys(FAULT_SCHEMAS) as readonly FaultFieldName[];

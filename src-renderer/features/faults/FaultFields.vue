@@ -1,17 +1,20 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
-import { getMessageGroups, type DelayDistribution } from '../../../src-main/api/index.ts';
+import { faultSchema, getMessageGroups } from '../../../src-main/api/index.ts';
+import type { DelayDistribution, FaultCatalogueEntry, FaultFormField } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { FaultCatalogueEntry, FaultFormField } from './catalogue.ts';
 import DistributionField from './DistributionField.vue';
 import type { FaultParameters } from './draft.ts';
 
 /** The form fields of a fault, one row per parameter: label, value and unit. */
-defineProps<{ entry: FaultCatalogueEntry }>();
+const props = defineProps<{ entry: FaultCatalogueEntry }>();
 const model = defineModel<FaultParameters>({ required: true });
 const id = useId();
 const run = useRunStore();
 const groups = computed(() => getMessageGroups((run.summary ?? run.info)?.protocol ?? ''));
+const byType = computed(() =>
+  faultSchema.options.some(({ shape }) => shape.type.value === props.entry.type && 'messages' in shape),
+);
 
 /** Sets a parameter, or removes it if the value is empty. */
 function set(name: string, value: unknown): void {
@@ -87,7 +90,7 @@ function pick(type: string): void {
       </div>
     </template>
   </template>
-  <template v-if="entry.byType">
+  <template v-if="byType">
     <span :id="`${id}-types`" class="self-start leading-7 text-t2">messages</span>
     <details class="min-w-0" :open="Array.isArray(model['messages'])">
       <summary class="cursor-pointer leading-7 text-t1" :aria-describedby="`${id}-types`">

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import type { FaultType } from '../../../src-main/api/index.ts';
+import { findFaultCatalogueEntry, type FaultType } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import AboutFault from './AboutFault.vue';
-import { findFaultCatalogueEntry, hasConfigurableDuration } from './catalogue.ts';
 import type { FaultFormResult, FaultParameters } from './draft.ts';
-import { defaultFaultParameters, buildFaultFromForm } from './draft.ts';
+import { defaultFaultParameters, buildFaultFromForm, hasConfigurableDuration } from './draft.ts';
 import FaultFields from './FaultFields.vue';
 import { useFaultsStore } from './faults-store.ts';
 

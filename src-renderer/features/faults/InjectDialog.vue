@@ -13,16 +13,13 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import SearchList from '../../components/SearchList.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
   findFaultCatalogueEntry,
-  getFaultKeywords,
-  getFaultListTitle,
-  getFullFaultTitle,
-  getFaultScope,
-} from './catalogue.ts';
+  getFaultSearchText,
+} from '../../../src-main/api/index.ts';
+import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import FaultForm from './FaultForm.vue';
 import { useFaultsStore } from './faults-store.ts';
 import LinkChoice from './LinkChoice.vue';
@@ -55,17 +52,15 @@ interface Choice {
 const MANAGE = 'Manage the node';
 const choices = computed<Choice[]>(() =>
   [
-    ...FAULT_CATALOGUE.filter((one) => selection.links.length === 0 || getFaultScope(one) === 'links').map(
-      (one) => ({
-        command: `fault.${one.type}`,
-        group: one.group,
-        label: getFaultListTitle(one),
-        does: one.does,
-        keywords: getFaultKeywords(one),
-        // A plain kill is in the node's menu, so this one is for crash points.
-        obstacle: control.lacks(one.type === 'kill' ? 'crash-points' : one.type),
-      }),
-    ),
+    ...FAULT_CATALOGUE.filter((one) => selection.links.length === 0 || one.scope === 'links').map((one) => ({
+      command: `fault.${one.type}`,
+      group: one.group,
+      label: one.listTitle ?? one.title,
+      does: one.does,
+      keywords: getFaultSearchText(one),
+      // A plain kill is in the node's menu, so this one is for crash points.
+      obstacle: control.lacks(one.type === 'kill' ? 'crash-points' : one.type),
+    })),
     ...(selection.nodeId === null ? [] : NODE_OPERATIONS).flatMap((one) => {
       const state = getCommandAvailability(one.command);
       return state === false
@@ -83,7 +78,7 @@ const groups = computed(() => {
     .filter(({ entries }) => entries.length > 0);
 });
 const title = computed(() => {
-  if (entry.value) return getFullFaultTitle(entry.value);
+  if (entry.value) return entry.value.fullTitle;
   const target = selection.nodeId ?? formatFaultTargets(selection.links);
   return target === '' ? 'Inject a fault' : `Inject a fault on ${target}`;
 });
@@ -186,14 +181,9 @@ function setNode(node: string): void {
           <strong v-if="faults.dialogTargets.length > 0" class="font-semibold text-t1">{{
             formatFaultTargets(faults.dialogTargets)
           }}</strong>
-          <template v-else>{{ getFaultScope(entry) === 'node' ? 'which node?' : 'which links?' }}</template>
+          <template v-else>{{ entry.scope === 'node' ? 'which node?' : 'which links?' }}</template>
         </p>
-        <div
-          v-if="getFaultScope(entry) === 'node'"
-          class="flex flex-wrap gap-1"
-          role="group"
-          aria-label="Node"
-        >
+        <div v-if="entry.scope === 'node'" class="flex flex-wrap gap-1" role="group" aria-label="Node">
           <button
             v-for="node in faults.nodes"
             :key="node"

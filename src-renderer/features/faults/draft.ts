@@ -1,10 +1,8 @@
 /**
  * Converts form values into a fault to send to the backend, and a recorded fault back into its definition.
  */
-import { faultSchema, parseRecordedFault } from '../../../src-main/api/index.ts';
-import type { InjectedFault, ActiveFault, Fault } from '../../../src-main/api/index.ts';
-import type { FaultCatalogueEntry } from './catalogue.ts';
-import { getFaultScope } from './catalogue.ts';
+import { faultSchema, parseRecordedFault, takesNodeDown } from '../../../src-main/api/index.ts';
+import type { InjectedFault, ActiveFault, Fault, FaultCatalogueEntry } from '../../../src-main/api/index.ts';
 
 export type FaultParameters = Record<string, unknown>;
 
@@ -15,6 +13,11 @@ export function defaultFaultParameters(entry: FaultCatalogueEntry): FaultParamet
     parameters[field.name] = typeof field.value === 'object' ? { ...field.value } : field.value;
   }
   return parameters;
+}
+
+/** False for a fault that is instantaneous, or that lasts until the node is restarted. */
+export function hasConfigurableDuration(type: Fault['type']): boolean {
+  return type !== 'clock-step' && !takesNodeDown({ type });
 }
 
 /**
@@ -30,8 +33,8 @@ export function buildFaultFromForm(
   parameters: FaultParameters,
 ): FaultFormResult {
   if (targets.length === 0)
-    return { flaw: getFaultScope(entry) === 'node' ? 'Choose a node.' : 'Choose at least one link.' };
-  const target = getFaultScope(entry) === 'links' ? { links: [...targets] } : { node: targets[0] };
+    return { flaw: entry.scope === 'node' ? 'Choose a node.' : 'Choose at least one link.' };
+  const target = entry.scope === 'links' ? { links: [...targets] } : { node: targets[0] };
   const asked = { type: entry.type, ...target, ...parameters };
   const parsed = faultSchema.safeParse(asked);
   if (parsed.success) return { fault: parsed.data };

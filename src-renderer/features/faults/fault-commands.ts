@@ -1,9 +1,8 @@
-import type { FaultType } from '../../../src-main/api/index.ts';
+import { FAULT_CATALOGUE, type FaultCatalogueEntry } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { FAULT_CATALOGUE, getFullFaultTitle } from './catalogue.ts';
 import { useFaultsStore } from './faults-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
 
@@ -37,10 +36,10 @@ export function createFaultCommands(): CommandDefinition[] {
     when: () => run.live && (definition.when?.() ?? true),
   });
   const nothingHeld = (): string | null => (held.messages.length === 0 ? 'no messages are held.' : null);
-  const ofType = ({ type, title, key }: { type: FaultType; title: string; key: string }) =>
+  const ofType = ({ type, fullTitle, key }: FaultCatalogueEntry) =>
     command(
       `fault.${type}`,
-      `${title}…`,
+      `${fullTitle}…`,
       [key],
       () => faults.ask(type),
       () => control.lacks(type),
@@ -118,6 +117,6 @@ export function createFaultCommands(): CommandDefinition[] {
       nothingHeld,
     ),
     command('held.drop-all', 'Drop all held messages', [], () => held.releaseAll('drop'), nothingHeld),
-    ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: getFullFaultTitle(entry) })),
+    ...FAULT_CATALOGUE.map(ofType),
   ];
 }

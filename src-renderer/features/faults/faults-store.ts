@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue';
 import {
   isNodeDown,
   listAllLinks,
+  findFaultCatalogueEntry,
   findFaultConflict,
   listVoters,
   readQuorums,
@@ -22,7 +23,6 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { isClusterFrozen } from '../../../src-main/explain/wording/faults.ts';
 import { getClusterConfiguration } from '../../../src-main/explain/wording/membership.ts';
-import { findFaultCatalogueEntry, getFaultScope } from './catalogue.ts';
 import { toInjectedFault } from './draft.ts';
 import type { PartitionPlan, DropTarget, NodeGroups, PartitionedCluster } from './partitions.ts';
 import {
@@ -93,7 +93,7 @@ export const useFaultsStore = defineStore('faults', () => {
   function suggestedTargets(type: FaultType | null): readonly string[] {
     const entry = type === null ? undefined : findFaultCatalogueEntry(type);
     const node = selection.nodeId;
-    if (entry && getFaultScope(entry) === 'node') return node ? [node] : [];
+    if (entry?.scope === 'node') return node ? [node] : [];
     if (selection.links.length > 0) return selection.links;
     return node && entry ? listAllLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
   }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration } from '../../../src-main/api/index.ts';
+import { findFaultCatalogueEntry, formatDuration } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../../src-main/explain/drawing/spans.ts';
@@ -15,7 +15,6 @@ import { listStruckTogether } from '../../../src-main/explain/wording/fault-phra
 import { formatFaultTitle, listFaultParameters } from '../../../src-main/explain/wording/faults.ts';
 import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import AboutFault from '../faults/AboutFault.vue';
-import { findFaultCatalogueEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import CauseAndEffects from './CauseAndEffects.vue';
 import InspectorDetails from './InspectorDetails.vue';

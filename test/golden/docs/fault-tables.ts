@@ -1,19 +1,12 @@
-/**
- * Generates the section for each fault and its parameters, from the schemas and the window's catalogue.
- */
-import { parse } from 'yaml';
+/** Generates the examples and the parameters of each fault, from its description and its schemas. */
 import { z } from 'zod';
 import { FAULT_SCHEMAS } from '../../../src-main/scenarios/language/faults.ts';
-import { listFaultsInStep, stepSchema } from '../../../src-main/scenarios/language/step.ts';
-import { FAULT_EXAMPLES } from './reference/step-docs.ts';
 import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/failpoint-names.ts';
-import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
-import { FAULT_DOCS } from './reference/fault-docs.ts';
 import { delayDistributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 import {
-  findFaultCatalogueEntry,
-  getFullFaultTitle,
-} from '../../../src-renderer/features/faults/catalogue.ts';
+  FAULT_CATALOGUE,
+  type FaultCatalogueEntry,
+} from '../../../src-main/trace/wording/faults/catalogue.ts';
 import { code, formatNumber, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -55,12 +48,6 @@ function valuesOf(form: Form): string {
   return `${from} to ${formatNumber(maximum)}`;
 }
 
-type StepName = keyof typeof FAULT_EXAMPLES;
-
-function stepNameOf(type: FaultType): StepName {
-  return type.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()) as StepName;
-}
-
 /** Returns the form of a step that has a target and parameters, if there is one. */
 function findMapping(schema: z.core.$ZodType): z.ZodObject | undefined {
   if (schema instanceof z.ZodPipe) return findMapping(schema.in);
@@ -80,8 +67,7 @@ const KINDS: readonly (readonly [sample: unknown, description: string])[] = [
 ];
 
 /** Lists the parameters as a step spells them. */
-function stepParametersOf(name: StepName): string {
-  const schema = FAULT_SCHEMAS[name];
+function stepParametersOf(schema: z.ZodType): string {
   const needsOnlyNode = schema.safeParse('n1').success;
   return Object.entries<z.ZodType>(findMapping(schema)?.shape ?? {})
     .filter(([field]) => !TARGETS.has(field))
@@ -93,22 +79,11 @@ function stepParametersOf(name: StepName): string {
     .join(', ');
 }
 
-function sectionOf(type: FaultType): string {
-  const examples = Object.values(FAULT_EXAMPLES)
-    .flat()
-    .filter((example) => listFaultsInStep(stepSchema.parse(parse(example)))[0]?.type === type);
-  const entry = findFaultCatalogueEntry(type);
-  const parameters = stepParametersOf(stepNameOf(type));
-  const usage = [
-    parameters && `Parameters: ${parameters}.`,
-    entry && `In the window: _${getFullFaultTitle(entry)}_.`,
-  ];
-  const { does, promised } = FAULT_DOCS[type];
+function usageOf({ keywords, examples, fullTitle }: FaultCatalogueEntry): string {
+  const parameters = stepParametersOf(FAULT_SCHEMAS[keywords[0]]);
   return [
-    `**Effect.** ${does}`,
-    ['```yaml', ...examples.map((example) => `- ${example}`), '```'].join('\n'),
-    usage.filter(Boolean).join(' '),
-    `**Guarantee.** ${promised}`,
+    ['```yaml', ...examples.map((step) => `- ${step}`), '```'].join('\n'),
+    `${parameters && `Parameters: ${parameters}. `}In the window: _${fullTitle}_.`,
   ].join('\n\n');
 }
 
@@ -130,10 +105,7 @@ function distributions(): string {
 
 export const faultTables: Readonly<Record<string, TableMaker>> = {
   ...Object.fromEntries(
-    faultSchema.options.map((option): [string, TableMaker] => {
-      const type = option.shape.type.value;
-      return [`fault-${type}`, () => sectionOf(type)];
-    }),
+    FAULT_CATALOGUE.map((entry): [string, TableMaker] => [`fault-${entry.type}`, () => usageOf(entry)]),
   ),
   'death-points': () =>
     table(

@@ -3,56 +3,27 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { blocksMessages, getFaultEffect } from '../../../src-main/trace/model/faults/effects.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
+import { MESSAGE_FAULTS } from '../../../src-main/trace/wording/faults/message-faults.ts';
 
 const read = (file: string): string =>
   readFileSync(
-    new URL(
-      `../../../${/^(src-renderer|resources|test)\//.test(file) ? '' : 'src-main/'}${file}`,
-      import.meta.url,
-    ),
+    new URL(`../../../${file.startsWith('resources/') ? '' : 'src-main/'}${file}`, import.meta.url),
     'utf8',
   );
-const select = (keep: (type: string, fields: string[]) => boolean): string[] =>
-  faultSchema.options
-    .filter(({ shape }) => keep(shape.type.value, Object.keys(shape)))
-    .map(({ shape }) => shape.type.value);
+const select = (keep: (type: string) => boolean): string[] =>
+  faultSchema.options.map(({ shape }) => shape.type.value).filter(keep);
 const allExcept = (...types: string[]): string[] => select((type) => !types.includes(type));
 
-const WITH_PARAMETERS = select((_, fields) =>
-  fields.some((name) => !['type', 'node', 'links', 'messages'].includes(name)),
-);
 const IN_BOTH_ENGINES = [
   'node/faults/link-filter.ts',
   'node/faults/faulty-time.ts',
   'node/faults/slow-disk.ts',
 ];
 /** The faults that the wire process or the supervisor applies to any system. */
-const EXTERNAL = [
-  'partition',
-  'delay',
-  'loss',
-  'duplicate',
-  'reorder',
-  'rate',
-  'clog',
-  'replay',
-  'hold',
-  'kill',
-  'stop',
-  'pause',
-  'wiped-disk',
-];
+const EXTERNAL = [...Object.keys(MESSAGE_FAULTS), 'kill', 'stop', 'pause', 'wiped-disk'];
 
 /** Each of the types must appear in one of the files. */
 const PLACES: [files: string[], types: string[]][] = [
-  [['scenarios/language/faults.ts'], allExcept()],
-  [['src-renderer/features/faults/catalogue.ts'], allExcept()],
-  [['test/golden/docs/reference/fault-docs.ts'], allExcept()],
-  [
-    ['trace/wording/describe-fault.ts'],
-    WITH_PARAMETERS.filter((type) => type !== 'power-loss' && type !== 'bit-rot'),
-  ],
-  [['trace/wording/fault-titles.ts'], WITH_PARAMETERS],
   [
     [
       ...IN_BOTH_ENGINES,
@@ -87,9 +58,7 @@ const PLACES: [files: string[], types: string[]][] = [
 
 it.each(PLACES)('%j handles every fault that it must', (files, types) => {
   const source = files.map(read).join('\n');
-  expect(types.filter((type) => !source.includes(`'${type}'`) && !source.includes(`\n  ${type}: `))).toEqual(
-    [],
-  );
+  expect(types.filter((type) => !source.includes(`'${type}'`))).toEqual([]);
 });
 
 it('the manual lists these files', () => {

@@ -120,7 +120,7 @@ describe('the import rule', () => {
 
   it('applies layers to the window too', () => {
     const file = 'src-renderer/features/inspector/NodeMoment.ts';
-    expect(lint(file, "import { a } from '../faults/catalogue.ts';")).toEqual([]);
+    expect(lint(file, "import { a } from '../faults/draft.ts';")).toEqual([]);
     expect(lint(file, "import { a } from '../../wording/time.ts';")).toEqual([]);
     expect(
       lint(file, "import { a } from '../timeline/scope.ts';"),

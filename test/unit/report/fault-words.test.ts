@@ -6,8 +6,10 @@ import { describeInjection, describePendingFault } from '../../../src-main/expla
 import { evaluateExpectation } from '../../../src-main/scenarios/expectations.ts';
 import { describeExpectation } from '../../../src-main/scenarios/language/describe-expectation.ts';
 import { expectationSchema } from '../../../src-main/scenarios/language/expectation.ts';
+import { listFaultsInStep, stepSchema } from '../../../src-main/scenarios/language/step.ts';
 import { listLinksBetweenGroups } from '../../../src-main/trace/model/faults/links.ts';
 import { formatDefiniteFaultNoun } from '../../../src-main/trace/wording/fault-nouns.ts';
+import { FAULT_CATALOGUE } from '../../../src-main/trace/wording/faults/catalogue.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const partition = (shape: string, ...groups: string[][]) => ({
@@ -44,12 +46,28 @@ it.each([
     'the kill of n3 just before it answered a client',
   ],
   [
+    { type: 'slow-restore', targets: ['n1'], parameters: {} },
+    'slow snapshot restores on n1 occurred',
+    'the slow snapshot restores on n1',
+  ],
+  [
     { type: 'bitflip', targets: ['n1'], parameters: {} },
     'a bitflip fault on n1 occurred',
     'the bitflip fault on n1',
   ],
 ])('describes the fault %j', (fault, clause, noun) => {
   expect([describeInjection(fault), formatDefiniteFaultNoun(fault)]).toEqual([clause, noun]);
+});
+
+it.each(FAULT_CATALOGUE)('says what the examples of $type did', ({ type, scope, examples }) => {
+  for (const example of examples) {
+    const [fault] = listFaultsInStep(stepSchema.parse(parse(example)));
+    expect(fault?.type, example).toBe(type);
+    // The delays between regions are known only when the step runs.
+    if (example.includes('wan')) continue;
+    const targets = [scope === 'node' ? 'n1' : 'n1>n2'];
+    expect(describeInjection({ type, targets, parameters: fault! })).not.toMatch(/occurred|undefined/);
+  }
 });
 
 it('says that a fault which waits for a write has not happened yet', () => {

@@ -85,7 +85,7 @@ const CLOCK_JUMP: EffectRow = {
 };
 const FROZEN: EffectRow['size'] = () => ({ estimate: () => ({ usualNs: ENDLESS_NS }) });
 
-const ROWS: Readonly<Record<FaultType, EffectRow>> = {
+const ROWS = {
   partition: { ...LINK, title: ['Partition', 'of'], size: () => ({ blocks: true }) },
   delay: { ...LINK, size: ({ distribution }) => ({ delayNs: distribution('delay') }) },
   loss: LOSS,
@@ -168,7 +168,12 @@ const ROWS: Readonly<Record<FaultType, EffectRow>> = {
   'bit-rot': { ...DOWN, exits: 'at-once', title: ['Restart with a corrupt disk', 'of'] },
   'stale-disk': { ...DOWN, exits: 'at-once', title: ['Restart with an old disk', 'of'] },
   'wiped-disk': { ...DOWN, exits: 'at-once', title: ['Restart with an empty disk', 'of'] },
-};
+} as const satisfies Record<FaultType, EffectRow>;
+
+/** The types that can wait for a write or a crash point before they act. */
+export type WaitingFaultType =
+  | 'kill'
+  | { [T in FaultType]: (typeof ROWS)[T] extends { exits: 'at-write' } ? T : never }[FaultType];
 
 const UNKNOWN: EffectRow = { ...HARMLESS, cause: 'unknown' };
 

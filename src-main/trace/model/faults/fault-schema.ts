@@ -129,7 +129,6 @@ const messageFaults = [
     ...messages,
     share: share('the fraction of messages duplicated'),
   }),
-  /** Delays some messages so that later ones overtake them. */
   z.strictObject({
     type: z.literal('reorder'),
     ...links,
@@ -137,7 +136,6 @@ const messageFaults = [
     share: share('the fraction of messages reordered'),
     byMs: positiveMs('the reordering delay'),
   }),
-  /** Limits the link's bandwidth. Excess messages are queued in order. */
   z.strictObject({
     type: z.literal('rate'),
     ...links,
@@ -146,7 +144,6 @@ const messageFaults = [
       .min(100, 'the rate must be at least 100 bytes per second')
       .max(1e9),
   }),
-  /** Queues all messages until the fault ends, then delivers them in order. */
   z.strictObject({ type: z.literal('clog'), ...links, ...messages }),
   /** Delivers some messages a second time, `afterMs` later. */
   z.strictObject({
@@ -156,33 +153,24 @@ const messageFaults = [
     share: share('the fraction of messages replayed'),
     afterMs: positiveMs('the replay delay'),
   }),
-  /**
-   * Holds messages until they are delivered, dropped or duplicated on request. Any that remain are delivered
-   * when the fault ends.
-   */
   z.strictObject({ type: z.literal('hold'), ...links, ...messages }),
 ] as const;
 
 /** Faults that affect connections and their byte streams. */
 const transportFaults = [
-  /** Flips a bit in some frames. The receiver must reject such a frame, which closes the connection. */
   z.strictObject({ type: z.literal('corrupt'), ...links, share: share('the fraction of frames corrupted') }),
-  /** Resets the connection repeatedly. */
   z.strictObject({
     type: z.literal('reset'),
     ...links,
     everyMs: milliseconds('the time between resets').min(1, 'the time between resets must be at least 1 ms'),
   }),
-  /** The receiver silently drops the connection: it reads nothing, and the sender is not notified. */
   z.strictObject({ type: z.literal('half-open'), ...links }),
-  /** Delivers data in small slices with gaps between them. */
   z.strictObject({
     type: z.literal('slice'),
     ...links,
     bytes: z.int().min(1, 'a slice must have at least one byte').max(65_536),
     gapMs: milliseconds('the gap'),
   }),
-  /** Delays the time at which a node notices that its peer has closed the connection. */
   z.strictObject({ type: z.literal('slow-close'), ...links, ms: positiveMs('the delay') }),
 ] as const;
 
@@ -208,7 +196,6 @@ const processFaults = [
       ({ busyMs, everyMs }) => busyMs < everyMs,
       'a stall must be shorter than the time between stalls',
     ),
-  /** The state machine stops applying entries. */
   z.strictObject({ type: z.literal('slow-apply'), ...node }),
 ] as const;
 
@@ -250,7 +237,6 @@ const diskFaults = [
     ...node,
     bytesLeft: z.int().min(0, 'the number of bytes must not be negative').max(1e9),
   }),
-  /** The disk reports unsynced data as synced, so a later power loss destroys it. */
   z.strictObject({ type: z.literal('lying-disk'), ...node }),
   /**
    * The node loses power right after a disk transaction commits, before it sends any message. `kept` is the
@@ -262,16 +248,13 @@ const diskFaults = [
     kept: z.number().min(0).max(1).optional(),
     ...nth,
   }),
-  /** Kills the node and flips one bit in its log. */
   z.strictObject({
     type: z.literal('bit-rot'),
     ...node,
     file: z.enum(['log', 'wal', 'state', 'snapshot']).optional(),
     seed: z.int().min(0).max(0xffffffff).optional(),
   }),
-  /** Kills the node and restores the latest copy of its disk (see `copy-disk`). */
   z.strictObject({ type: z.literal('stale-disk'), ...node }),
-  /** Kills the node and erases its disk. */
   z.strictObject({ type: z.literal('wiped-disk'), ...node }),
 ] as const;
 
@@ -289,5 +272,6 @@ type TypesOf<S extends readonly { readonly shape: { readonly type: { readonly va
 
 export type MessageFaultType = TypesOf<typeof messageFaults>;
 export type TransportFaultType = TypesOf<typeof transportFaults>;
+export type ProcessFaultType = TypesOf<typeof processFaults>;
 export type ClockFaultType = TypesOf<typeof clockFaults>;
 export type DiskFaultType = TypesOf<typeof diskFaults>;

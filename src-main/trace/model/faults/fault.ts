@@ -2,40 +2,22 @@
  * Faults as data: a type, the target links or node, and parameters. The same representation is used for real
  * processes and the simulation, in scenarios and commands, and in the trace.
  */
-import type {
-  ClockFaultType,
-  DiskFaultType,
-  MessageFaultType,
-  Fault,
-  TransportFaultType,
-} from './fault-schema.ts';
+import type { ClockFaultType, DiskFaultType, Fault, TransportFaultType } from './fault-schema.ts';
 
 export type { DelayDistribution, Fault, LinkName } from './fault-schema.ts';
 
 export type FaultType = Fault['type'];
 export type FaultOf<T extends FaultType> = Extract<Fault, { readonly type: T }>;
 
-export type MessageFault = FaultOf<MessageFaultType>;
+export type LinkFault = Extract<Fault, { readonly links: unknown }>;
 export type TransportFault = FaultOf<TransportFaultType>;
-export type LinkFault = MessageFault | TransportFault;
+export type MessageFault = Exclude<LinkFault, TransportFault>;
 export type ClockFault = FaultOf<ClockFaultType>;
 export type DiskFault = FaultOf<DiskFaultType>;
 export type NodeFault = Exclude<Fault, LinkFault>;
 
-const MESSAGE_FAULT_TYPES: Readonly<Record<MessageFaultType, true>> = {
-  partition: true,
-  delay: true,
-  loss: true,
-  duplicate: true,
-  reorder: true,
-  rate: true,
-  clog: true,
-  replay: true,
-  hold: true,
-};
-
 export function isMessageFault(fault: Fault): fault is MessageFault {
-  return fault.type in MESSAGE_FAULT_TYPES;
+  return isLinkFault(fault) && !isTransportFault(fault);
 }
 
 const TRANSPORT_TYPES: Readonly<Record<TransportFaultType, true>> = {

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { NodeState } from '../../../../src-main/api/index.ts';
+import { FAULT_CATALOGUE, type NodeState } from '../../../../src-main/api/index.ts';
 import { getCommandAvailability, getCommandShortcut, runCommand } from '../../../commands/registry.ts';
 import { useClusterState } from '../../../stores/cluster-state.ts';
 import { useExercisesStore } from '../../exercises/exercises-store.ts';
-import { FAULT_CATALOGUE } from '../../faults/catalogue.ts';
 import { useFaultsStore } from '../../faults/faults-store.ts';
 import ActionMenu, { type ActionMenuItem } from './ActionMenu.vue';
 import { listNodeActions } from './node-actions.ts';

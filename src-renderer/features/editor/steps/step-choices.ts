@@ -1,13 +1,11 @@
 /** The steps that "Add a step" offers: every fault of the catalogue, and the steps that usually surround a fault. */
-import type { DelayDistribution } from '../../../../src-main/api/index.ts';
-import {
-  FAULT_CATALOGUE,
-  FAULT_GROUPS,
-  getFaultScope,
-  hasConfigurableDuration,
-  type FaultCatalogueEntry,
-  type FaultFormField,
-} from '../../faults/catalogue.ts';
+import { FAULT_CATALOGUE, FAULT_GROUPS } from '../../../../src-main/api/index.ts';
+import type {
+  DelayDistribution,
+  FaultCatalogueEntry,
+  FaultFormField,
+} from '../../../../src-main/api/index.ts';
+import { hasConfigurableDuration } from '../../faults/draft.ts';
 
 export interface StepChoice {
   readonly title: string;
@@ -76,18 +74,21 @@ export const STEP_GROUPS: readonly StepGroup[] = [
 ];
 
 function toFaultChoice(entry: FaultCatalogueEntry): StepChoice {
-  const { type, title, does } = entry;
-  const field = type.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  const { type, keywords, title, does } = entry;
   const duration = hasConfigurableDuration(type) ? ', for: 5s' : '';
   // An old copy can only be restored if an earlier step has made one.
   const before = type === 'stale-disk' ? ['{ copyDisk: leader }'] : [];
-  return { title, does, steps: [...before, `{ after: 2s, ${field}: ${formatFault(entry)}${duration} }`] };
+  return {
+    title,
+    does,
+    steps: [...before, `{ after: 2s, ${keywords[0]}: ${formatFault(entry)}${duration} }`],
+  };
 }
 
 function formatFault(entry: FaultCatalogueEntry): string {
   if (entry.type === 'partition') return '{ isolate: leader }';
   const parameters = entry.fields.flatMap(formatParameter);
-  const isOnNode = getFaultScope(entry) === 'node';
+  const isOnNode = entry.scope === 'node';
   if (isOnNode && parameters.length === 0) return 'leader';
   return `{ ${[isOnNode ? 'node: leader' : 'on: from leader', ...parameters].join(', ')} }`;
 }

@@ -1,11 +1,7 @@
 import { expect, it } from 'vitest';
 import { listFaultsInStep } from '../../../../src-main/scenarios/language/step.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
-import {
-  FAULT_CATALOGUE,
-  getFaultListTitle,
-  getFullFaultTitle,
-} from '../../../../src-renderer/features/faults/catalogue.ts';
+import { FAULT_CATALOGUE } from '../../../../src-main/trace/wording/faults/catalogue.ts';
 import { PARTITION_PRESET_TEXTS } from '../../../../src-renderer/features/faults/partitions.ts';
 import { findProblem } from './misspellings.ts';
 
@@ -21,7 +17,7 @@ function accept(text: string, kind: 'scenario' | 'experiment' = 'scenario'): str
 it.each([
   ...FAULT_CATALOGUE.map((one) => ({
     type: one.type,
-    names: [one.type, one.title, getFullFaultTitle(one), getFaultListTitle(one)],
+    names: [one.type, one.title, one.fullTitle, one.listTitle ?? one.title],
   })),
   ...Object.entries(PARTITION_PRESET_TEXTS).map(([id, { title }]) => ({
     type: 'partition',

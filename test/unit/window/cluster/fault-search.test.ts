@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { rankMatches } from '../../../../src-renderer/commands/match.ts';
-import { FAULT_CATALOGUE, getFaultKeywords } from '../../../../src-renderer/features/faults/catalogue.ts';
+import { FAULT_CATALOGUE, getFaultSearchText } from '../../../../src-main/trace/wording/faults/catalogue.ts';
 
 it.each([
   ['packet loss', ['loss']],
@@ -10,7 +10,7 @@ it.each([
   ['clock skew', ['clock-drift', 'clock-step']],
 ])('finds the faults for "%s"', (query, types) => {
   expect(
-    rankMatches(query, FAULT_CATALOGUE, getFaultKeywords)
+    rankMatches(query, FAULT_CATALOGUE, getFaultSearchText)
       .map(({ type }) => type)
       .sort(),
   ).toEqual(types);

@@ -1,17 +1,11 @@
 /** Checks that the window offers, documents and names every fault. */
 import { describe, expect, it } from 'vitest';
-import { faultSchema } from '../../../../src-main/api/index.ts';
+import { FAULT_CATALOGUE, FAULT_GROUPS, faultSchema } from '../../../../src-main/api/index.ts';
 import page from '../../../../resources/docs/faults.md?raw';
-import {
-  FAULT_CATALOGUE,
-  FAULT_GROUPS,
-  getFullFaultTitle,
-  hasConfigurableDuration,
-  getFaultScope,
-} from '../../../../src-renderer/features/faults/catalogue.ts';
 import {
   defaultFaultParameters,
   buildFaultFromForm,
+  hasConfigurableDuration,
 } from '../../../../src-renderer/features/faults/draft.ts';
 import { reporting } from '../../../support/facts.ts';
 
@@ -42,20 +36,20 @@ describe('the fault catalogue', () => {
     expect(new Set(FAULT_CATALOGUE.map(({ key }) => key)).size).toBe(FAULT_CATALOGUE.length);
   });
   it.each(FAULT_CATALOGUE)('offers $type with valid default parameters', (entry) => {
-    const targets = getFaultScope(entry) === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
+    const targets = entry.scope === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
     expect(buildFaultFromForm(entry, targets, defaultFaultParameters(entry))).toHaveProperty(
       'fault.type',
       entry.type,
     );
   });
   it('gives each fault a unique title', () => {
-    expect(new Set(FAULT_CATALOGUE.map(getFullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
+    expect(new Set(FAULT_CATALOGUE.map(({ fullTitle }) => fullTitle)).size).toBe(FAULT_CATALOGUE.length);
   });
 
   it('has the names that the faults have once they are injected', () => {
     // A partition of single links is offered as "Cut", because "Partition…" splits the nodes into groups.
     for (const fault of FAULT_CATALOGUE.filter(({ type }) => type !== 'partition'))
-      expect(getFullFaultTitle(fault).toLowerCase().split(/[ -]/)).toEqual(
+      expect(fault.fullTitle.toLowerCase().split(/[ -]/)).toEqual(
         expect.arrayContaining(fault.type === 'slow-close' ? ['close'] : fault.type.split('-')),
       );
     expect(FAULT_GROUPS.every((group) => FAULT_CATALOGUE.some((one) => one.group === group))).toBe(true);
