@@ -10,19 +10,11 @@ export function isInteractive(stream: NodeJS.WriteStream): boolean {
   return stream.isTTY === true && process.env['TERM'] !== 'dumb';
 }
 
-export function supportsColour(stream: NodeJS.WriteStream): boolean {
-  const { NO_COLOR, FORCE_COLOR } = process.env;
-  if (NO_COLOR) return false;
-  return FORCE_COLOR ? !['0', 'false'].includes(FORCE_COLOR) : isInteractive(stream);
-}
-
-export function applyStyle(style: Style, text: string): string {
-  return styleText(style, text, { validateStream: false });
-}
-
-export function highlight(text: string, highlights: Highlights): string {
+/** Styles the text only if `stream` shows colours. */
+export function highlight(text: string, highlights: Highlights, stream: NodeJS.WriteStream): string {
   return Object.entries(highlights).reduce(
-    (styled, [style, pattern]) => styled.replace(pattern, (part) => applyStyle(style as Style, part)),
+    (styled, [style, pattern]) =>
+      styled.replace(pattern, (part) => styleText(style as Style, part, { stream })),
     text,
   );
 }

@@ -1,23 +1,21 @@
 /** The layout of the help, and of the parser's errors. */
 import path from 'node:path';
+import { styleText } from 'node:util';
 import { Help, InvalidArgumentError } from 'commander';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
-import { applyStyle, supportsColour } from './colour.ts';
 import type { LabCommand } from './definitions/lab-command.ts';
 import { printError } from './output.ts';
 import { suggestOrList } from '../text/nearest-name.ts';
 import { HELP_SUMMARY } from './definitions/constants.ts';
 
-const styleTitle = (title: string): string => applyStyle('bold', title);
-const styleName = (name: string): string => applyStyle('cyan', name);
+// Commander removes the styles if the stream shows no colours.
+const styleTitle = (title: string): string => styleText('bold', title, { validateStream: false });
+const styleName = (name: string): string => styleText('cyan', name, { validateStream: false });
 
 export function configureHelp(command: LabCommand): void {
   command
     .configureOutput({
-      // Commander removes the styles from the help if these return false.
-      getOutHasColors: () => supportsColour(process.stdout),
-      getErrHasColors: () => supportsColour(process.stderr),
       outputError: (text) => printError(text.replace(/^error: /, '').trimEnd()),
     })
     .configureHelp({

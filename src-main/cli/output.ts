@@ -1,6 +1,6 @@
 /** Output helpers for all commands. Results go to standard output, and progress goes to standard error. */
 import { explainCommaInNumber } from '../text/amounts.ts';
-import { highlight, isInteractive, supportsColour, type Highlights } from './colour.ts';
+import { highlight, isInteractive, type Highlights } from './colour.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import type { JsonOutputs } from './json/json-outputs.ts';
 
@@ -110,10 +110,9 @@ export function clearStatus(): void {
   isStatusShown = false;
 }
 
-function writeLine(stream: NodeJS.WriteStream, text: string, highlights?: Highlights): void {
+function writeLine(stream: NodeJS.WriteStream, text: string, highlights: Highlights = {}): void {
   clearStatus();
-  const safe = escapeControlCharacters(text);
-  stream.write(`${highlights && supportsColour(stream) ? highlight(safe, highlights) : safe}\n`);
+  stream.write(`${highlight(escapeControlCharacters(text), highlights, stream)}\n`);
 }
 
 /**

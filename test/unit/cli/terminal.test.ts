@@ -1,3 +1,4 @@
+import { WriteStream } from 'node:tty';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { showTaskProgress } from '../../../src-main/cli/helper-process.ts';
 import {
@@ -9,15 +10,16 @@ import {
 } from '../../../src-main/cli/output.ts';
 import { createBacklogReporter } from '../../../src-main/cli/run/backlog-reporter.ts';
 
-const { isTTY } = process.stderr;
+const { isTTY, getColorDepth } = process.stderr;
 const CLEAR = '\r\u001b[K';
 
 beforeEach(() => {
-  for (const name of ['NO_COLOR', 'FORCE_COLOR', 'TERM']) vi.stubEnv(name, '');
+  for (const name of ['NO_COLOR', 'FORCE_COLOR', 'NODE_DISABLE_COLORS', 'CI']) vi.stubEnv(name, undefined);
+  vi.stubEnv('TERM', 'xterm-256color');
   setVerbosity('normal');
 });
 afterEach(() => {
-  process.stderr.isTTY = isTTY;
+  Object.assign(process.stderr, { isTTY, getColorDepth });
   setVerbosity('normal');
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
@@ -25,7 +27,7 @@ afterEach(() => {
 
 function capture(isTerminal: boolean): string[] {
   const written: string[] = [];
-  process.stderr.isTTY = isTerminal;
+  Object.assign(process.stderr, { isTTY: isTerminal, getColorDepth: WriteStream.prototype.getColorDepth });
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => written.push(String(text)) > 0);
   return written;
 }
