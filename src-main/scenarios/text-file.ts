@@ -58,10 +58,8 @@ function readCurrentText(file: string, charsMax: number): string {
     const text = bytes && decodeTextFile(bytes);
     if (text !== undefined && text.length <= charsMax) return text;
   } catch (error) {
-    if (error instanceof TextDecodingError) {
-      const place = error.line === undefined ? file : `${file}:${error.line}`;
-      throw new FileError(`${place}: ${error.message}.`, { cause: error });
-    }
+    if (error instanceof TextDecodingError)
+      throw new FileError(`${file}: ${error.message}.`, { cause: error });
     const code = (error as NodeJS.ErrnoException).code;
     const why =
       code === 'ENOENT'

@@ -76,9 +76,10 @@ const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab', 'report', 'replay
 function chainLayer(folder: string, behind: readonly string[]): Layer {
   if (folder === 'consensus')
     return { path: main(folder), mayImport: (pureParts[folder] ?? []).map(main), packages: [] };
-  // This layer needs zod to word the errors of a schema, string-width for Unicode's widths, and yaml for edits.
+  // This layer needs zod to word the errors of a schema, string-width for Unicode's widths, yaml for edits, and
+  // @exodus/bytes for byte order marks.
   if (folder === 'text')
-    return { path: main(folder), mayImport: [], packages: ['zod', 'string-width', 'yaml'] };
+    return { path: main(folder), mayImport: [], packages: ['zod', 'string-width', 'yaml', '@exodus/bytes'] };
   const inner = [folder, ...behind].flatMap((name) => [name, ...(pureParts[name] ?? [])]);
   const mayImport = inner.filter((name) => name !== folder && !skipped[folder]?.includes(name)).map(main);
   return {
@@ -226,7 +227,7 @@ export const layers: readonly Layer[] = [
       main('runtime/quantile.ts'),
       main('text'),
     ],
-    packages: [],
+    packages: ['fontkit', 'pdfkit'],
   },
   {
     path: main('experiments/questions'),

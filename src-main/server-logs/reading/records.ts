@@ -1,5 +1,6 @@
 /** Splits a log file into records. A record is usually one line, but some exports spread it over several. */
 import { parse as parseCsv } from 'csv-parse/sync';
+import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { splitJsonRecords } from '../../formats/files/json-records.ts';
 import { readLines, type NumberedLine } from '../../formats/files/lines.ts';
 import { parseJsonObject } from '../lines/line-formats.ts';
@@ -14,6 +15,10 @@ import { TEXT_FIELD_NAME } from './unwrap.ts';
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
 /** The layout of a file is detected from this many characters. */
 const HEAD_LENGTH = 128 * 1024;
+/** A file with a larger share of these characters is not a damaged log. A server's executable contains its messages too. */
+const UNREADABLE_SHARE_MAX = 0.1;
+const UNREADABLE = /(?!\t)[\p{Cc}\ufffd]/gu;
+const SAMPLE_LENGTH = 8_192;
 const CSV_BATCH_ROWS = 500;
 /** A quoted CSV value that spans more lines than this is taken to be a stray quote. */
 const CSV_ROW_LINES_MAX = 200;
@@ -38,6 +43,9 @@ function* splitRecords(file: string, progress?: (bytesRead: number) => void): Ge
     head.push(text.slice(0, HEAD_LENGTH));
     if ((length += text.length) >= HEAD_LENGTH) break;
   }
+  const sample = head.join('').slice(0, SAMPLE_LENGTH);
+  if ((sample.match(UNREADABLE)?.length ?? 0) > UNREADABLE_SHARE_MAX * sample.length)
+    throw new ExchangeError(`${file} is not a text file. If it is compressed, decompress it first.`);
   const [first = '', second = ''] = head.slice(0, 2).map((text) => text.trim());
   const lines = readLines(file, { ...options, ...(progress && { progress }) });
   const delimiter = detectCsvDelimiter(first);

@@ -11,10 +11,13 @@ let folder: string;
 beforeEach(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-lines-'))));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function linesOf(bytes: Uint8Array | string): (readonly [number, string])[] {
+function linesOf(bytes: Uint8Array | string, toleratesDamage = false): (readonly [number, string])[] {
   const file = path.join(folder, 'a.ndjson');
   writeFileSync(file, bytes);
-  return Array.from(readLines(file, { lineBytesMax: LINE_BYTES_MAX }), ({ number, text }) => [number, text]);
+  return Array.from(
+    readLines(file, { lineBytesMax: LINE_BYTES_MAX, toleratesDamage }),
+    ({ number, text }) => [number, text],
+  );
 }
 
 it.each([
@@ -36,12 +39,12 @@ it.each([
 it.each(['utf8', 'utf16le'] as const)('splits no character in a %s file of several megabytes', (encoding) => {
   const lines = Array.from({ length: 60_000 }, (_, at) => `${at} ${'選é🗳'.repeat(at % 7)}.`);
   lines[30_000] = '選'.repeat(1_000_000);
-  expect(linesOf(Buffer.from(lines.join('\n'), encoding)).map(([, text]) => text)).toEqual(lines);
+  expect(linesOf(Buffer.from(`\ufeff${lines.join('\n')}`, encoding)).map(([, text]) => text)).toEqual(lines);
 });
 
 it.each(['utf8', 'utf16le'] as const)('reads a long %s file with classic Mac line endings', (encoding) => {
   const lines = Array.from({ length: 400_000 }, (_, at) => `${at} is a line.`);
-  expect(linesOf(Buffer.from(lines.join('\r'), encoding)).map(([, text]) => text)).toEqual(lines);
+  expect(linesOf(Buffer.from(`\ufeff${lines.join('\r')}`, encoding)).map(([, text]) => text)).toEqual(lines);
 });
 
 it('treats a CRLF that spans two chunks as one line ending', () => {
@@ -53,12 +56,21 @@ it('treats a CRLF that spans two chunks as one line ending', () => {
   ]);
 });
 
-it('rejects a line in another encoding with its number, even far into the file', () => {
+it('rejects a line in another encoding with the name of the file, even far into the file', () => {
   const before = `${'é'.repeat(99)}\n`.repeat(20_000);
   const file = Buffer.concat([Buffer.from(before), Buffer.from('{"key":"è"}\n', 'latin1')]);
-  expect(() => linesOf(file)).toThrow(
-    /a\.ndjson, line 20001: is not valid UTF-8 \(as Windows-1252 it reads "\{"key":"è"\}"\)/,
-  );
+  expect(() => linesOf(file)).toThrow(/a\.ndjson is not text in UTF-8/);
+});
+
+it('reads past a run of null bytes that is longer than the length limit, if it tolerates damage', () => {
+  const text = `a\nb${'\0'.repeat(2 * LINE_BYTES_MAX)}c\n\0\0\nd`;
+  expect(linesOf(text, true)).toEqual([
+    [1, 'a'],
+    [2, 'b'],
+    [2, 'c'],
+    [4, 'd'],
+  ]);
+  expect(() => linesOf(text)).toThrow(/a\.ndjson is not text/);
 });
 
 it('strips terminal colour codes', () => {

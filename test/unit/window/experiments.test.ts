@@ -289,7 +289,7 @@ describe('a file dropped on the window', () => {
     const sent = () => lab.calls.find(({ method }) => method === 'startOwnScenario')?.params;
     await library.openFile(new File([Uint8Array.from(text, (letter) => letter.charCodeAt(0))], 'mine.yaml'));
     expect(sent()).toBeUndefined();
-    expect(library.error?.text).toMatch(/^mine\.yaml, line 2: is not valid UTF-8 \(.*"title: Zwölf"\)/);
+    expect(library.error?.text).toMatch(/^mine\.yaml is not text in UTF-8/);
     await library.openFile(
       new File([Uint16Array.from(`\ufeff${text}`, (letter) => letter.charCodeAt(0))], 'mine.yaml'),
     );

@@ -39,9 +39,9 @@ it.each([
   expect(scenario.steps.flatMap(({ put }) => put?.key ?? [])).toEqual(['é', 'è']);
 });
 
-it('a scenario in another encoding is rejected with the line and how to fix it', () => {
+it('a scenario in another encoding is rejected with its name and how to fix it', () => {
   expect(() => readScenario(saved(Buffer.from(SCENARIO, 'latin1')))).toThrow(
-    /mine:6: is not valid UTF-8 \(as Windows-1252 it reads "- put: \{ key: é, value: 1 \}"\): save the file as UTF-8\.$/,
+    /mine: is not text in UTF-8\. If it is a text file, save it as UTF-8\.$/,
   );
 });
 

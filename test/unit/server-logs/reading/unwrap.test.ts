@@ -55,6 +55,11 @@ describe('unwrapping', () => {
     ]);
   });
 
+  it('does not take a binary file for a damaged log, even if it contains log lines', () => {
+    const program = `\u007fELF${'\u0002\0\u0001a'.repeat(500)}\n${LEADS}\n`;
+    expect(() => readLogTexts(folder, [program])).toThrow(/\.log is not a text file/);
+  });
+
   it.each([
     ['a field', (value) => `2026-05-01T10:00:00.000Z [INFO]  agent: request failed: error="${value}"`],
     [
