@@ -79,20 +79,39 @@ function withoutSharedChunks(names: readonly string[]): Plugin {
   };
 }
 
+const FIGURE_FONT_PACKAGE = source('node_modules/@expo-google-fonts/arimo');
+const WINDOW_FONT_LICENCES = {
+  inter: source('node_modules/@fontsource-variable/inter/LICENSE'),
+  'jetbrains-mono': source('node_modules/@fontsource-variable/jetbrains-mono/LICENSE'),
+};
+
+/** Emits the files that the command line reads from the folder of its scripts when it writes a PDF figure. */
+function pdfFiles(): Plugin {
+  const files = {
+    'figure-font.ttf': path.join(FIGURE_FONT_PACKAGE, '400Regular/Arimo_400Regular.ttf'),
+    // The character table of fontkit.
+    'data.trie': source('node_modules/unicode-properties/data.trie'),
+  };
+  return {
+    name: 'pdf-files',
+    generateBundle() {
+      for (const [fileName, file] of Object.entries(files))
+        this.emitFile({ type: 'asset', fileName, source: readFileSync(file) });
+    },
+  };
+}
+
 /**
- * Emits the licences of the fonts. They are imported through style sheets, for whose packages the bundler
- * lists no licences.
+ * Emits the licences of fonts, because the bundler lists only those of scripts.
+ *
+ * @param files The licence file of each font.
  */
-function fontLicences(): Plugin {
-  const fonts = ['inter', 'jetbrains-mono'];
+function fontLicences(files: Readonly<Record<string, string>>): Plugin {
   return {
     name: 'font-licences',
     generateBundle() {
-      const source = fonts
-        .map((font) =>
-          readFileSync(path.join(root, 'node_modules/@fontsource-variable', font, 'LICENSE'), 'utf8'),
-        )
-        .map((text, at) => `## ${fonts[at] ?? ''} (font)\n\n${text.trim()}\n`)
+      const source = Object.entries(files)
+        .map(([font, file]) => `## ${font} (font)\n\n${readFileSync(file, 'utf8').trim()}\n`)
         .join('\n');
       this.emitFile({ type: 'asset', fileName: 'font-licences.md', source });
     },
@@ -146,14 +165,16 @@ const latinFontsOnly = {
   },
 };
 
-/** Leaves out the views that a replay page does not offer, such as SQL with its large editor. */
+/** Leaves out what a replay page does not offer: PDF figures, and views such as SQL with its large editor. */
 function withoutLabViews(): Plugin {
   const EMPTY = '\0empty-view';
   return {
     name: 'without-lab-views',
     enforce: 'pre',
     resolveId: (id) =>
-      /\/(?:Home|Exercises|Stages|Experiments|Editor|Compare|Query)View\.vue$/.test(id) ? EMPTY : undefined,
+      /\/(?:(?:Home|Exercises|Stages|Experiments|Editor|Compare|Query)View\.vue|render-pdf\.ts)$/.test(id)
+        ? EMPTY
+        : undefined,
     load: (id) => (id === EMPTY ? 'export default {};' : undefined),
   };
 }
@@ -171,7 +192,7 @@ function replayViewer(): Plugin {
       });
       await buildReplayScript('window', 'src-renderer/main.ts', {
         root: source('src-renderer'),
-        plugins: [withoutLabViews(), vue(), tailwindcss(), fontLicences()],
+        plugins: [withoutLabViews(), vue(), tailwindcss(), fontLicences(WINDOW_FONT_LICENCES)],
         css: { postcss: { plugins: [latinFontsOnly] } },
         build: { license: { fileName: 'window-licences.md' } },
       });
@@ -181,7 +202,7 @@ function replayViewer(): Plugin {
 
 export default defineConfig({
   main: {
-    plugins: [withoutSharedChunks(STARTED_OFTEN)],
+    plugins: [withoutSharedChunks(STARTED_OFTEN), pdfFiles()],
     build: {
       target: NODE,
       // Bundle these packages. Otherwise each child process would resolve and compile hundreds of files at
@@ -232,7 +253,12 @@ export default defineConfig({
     root: source('src-renderer'),
     // A placeholder that the host replaces each time it serves the page. See src-main/lab/files/ui-files.ts.
     html: { cspNonce: 'NONCE-OF-THIS-LOAD' },
-    plugins: [vue(), tailwindcss(), fontLicences(), replayViewer()],
+    plugins: [
+      vue(),
+      tailwindcss(),
+      fontLicences({ ...WINDOW_FONT_LICENCES, arimo: path.join(FIGURE_FONT_PACKAGE, 'LICENSE_FONT') }),
+      replayViewer(),
+    ],
     build: {
       target: BROWSER,
       license: { fileName: 'licences.md' },

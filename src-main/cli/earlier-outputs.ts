@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs';
 import { assertReplaceable, type EarlierOutput } from '../formats/files/assert-replaceable.ts';
 import { readFileHead } from '../trace/reader/compressed-header.ts';
 
-const OWN_PDF = /^%PDF-1\.4\n1 0 obj\n<< \/Type \/Catalog \/Pages 2 0 R >>\n/;
+/** The second form is a figure without an embedded font. */
+const OWN_PDF =
+  /^%PDF-1\.\d\n(?:.*\n\d+ 0 obj\n<<\n\/Type \/QuorumLabFigure\n|1 0 obj\n<< \/Type \/Catalog \/Pages 2 0 R >>\n)/;
 const OWN_SVG = /^<svg [^>]* font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round">\n<title>/;
 /** Only the lab's own figures count. Another PDF may be a whole paper. */
 export const EARLIER_FIGURE = beginsWith(

@@ -67,6 +67,7 @@ inWindow('desktop', 'an experiment', (open) => {
     }
     expect(readFileSync(kept('SVG'), 'utf8')).toMatch(/^<svg [^>]*width="240pt".*>Renamed</s);
     for (const form of ['PDF', 'PNG']) expect(readFileSync(kept(form)).subarray(1, 4).toString()).toBe(form);
+    expect(readFileSync(kept('PDF'), 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
     await dialog.getByRole('button', { name: 'Close' }).press('Enter');
     await dialog.waitFor({ state: 'detached' });
     // The PNG states its resolution: 23,622 pixels per metre are 600 per inch.

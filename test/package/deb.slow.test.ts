@@ -138,6 +138,12 @@ describe('the Debian package', () => {
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
   });
 
+  it('writes a PDF figure with the font from its archive', async () => {
+    const file = path.join(folder, 'figure.pdf');
+    await lab('experiment', 'raft-and-paxos', '--trials=2', '--figure', file);
+    expect(readFileSync(file, 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
+  });
+
   it("shows all licences in the window, including Chromium's", async (context) => {
     const display = await startDisplay();
     if (!display.available) return skipIfMissing(context, display);

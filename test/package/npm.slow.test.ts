@@ -3,7 +3,7 @@
  * from an empty folder.
  */
 import { execFile, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -84,6 +84,13 @@ describe('the npm package', () => {
     await lab('starter', 'javascript', file);
     const { stdout } = await lab('test', '--stage', 'echo', '--json', '--bin', process.execPath, file);
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, passed: 1 });
+  });
+
+  it('ships the font of PDF figures, and its licence', async () => {
+    const file = path.join(folder, 'figure.pdf');
+    await lab('experiment', 'raft-and-paxos', '--trials=2', '--figure', file, '--figure-title=Łódź');
+    expect(readFileSync(file, 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
+    expect(readFileSync(path.join(command, '../../renderer/font-licences.md'), 'utf8')).toContain('Arimo');
   });
 
   it('writes a replay page that opens in a browser', async (context) => {

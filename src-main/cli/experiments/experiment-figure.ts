@@ -6,7 +6,7 @@ import {
   FIGURE_STYLES,
   type FigureLayout,
 } from '../../experiments/figure/draw-figure.ts';
-import { renderFigurePdf, renderFigureSvg } from '../../experiments/figure/figure-files.ts';
+import { renderFigureSvg } from '../../experiments/figure/figure-svg.ts';
 import { buildFigure } from '../../experiments/figure/experiment-figure.ts';
 import { renderFigureCsv } from '../../experiments/figure/figure.ts';
 import {
@@ -37,6 +37,7 @@ import { explainFullDisk } from '../../runtime/full-disk.ts';
 import { assertReplaceable, type EarlierOutput } from '../../formats/files/assert-replaceable.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { EARLIER_FIGURE, EARLIER_FIGURE_CHOICE } from '../earlier-outputs.ts';
+import { renderPdf } from './render-pdf.ts';
 
 export interface FigureFlags {
   figure?: string;
@@ -174,11 +175,11 @@ function parseChange(
 }
 
 /** Draws the selected grid points, and saves what the flags chose with the results. */
-export function writeFigure(
+export async function writeFigure(
   { file, force, layout, measure: asked, title, change, xScale }: FigureRequest,
   saved: ExperimentResultsDatabase,
   scope: ReportScope,
-): void {
+): Promise<void> {
   const results = computeExperimentResults(saved, '', undefined, scope);
   const points = results.points.filter(({ point }) => scope.experiment.chosen.includes(point));
   const measure = asked ?? chooseMeasure(results.measures, results.figureChoice);
@@ -205,9 +206,9 @@ export function writeFigure(
   const dataFile = replaceExtension(file, 'csv');
   const data = renderFigureCsv(figure);
   assertReplaceable({ file: dataFile, force, text: data, earlier: isDataOf([file]) });
-  const render = /\.pdf$/i.test(file) ? renderFigurePdf : renderFigureSvg;
+  const render = /\.pdf$/i.test(file) ? renderPdf : renderFigureSvg;
   try {
-    writeFileAtomically(file, render(drawFigure(figure, layout)));
+    writeFileAtomically(file, await render(drawFigure(figure, layout)));
     writeFileAtomically(dataFile, data);
   } catch (cause) {
     throw (

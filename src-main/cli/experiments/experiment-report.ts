@@ -64,12 +64,12 @@ function listSelectionArguments(
 }
 
 /** Prints the statistics of a complete experiment and returns the exit code. */
-export function reportResults(
+export async function reportResults(
   name: string,
   saved: ExperimentResultsDatabase,
   { isJson, ...text }: ReportRequest,
   scope: ReportScope,
-): number {
+): Promise<number> {
   const { experiment, counted, changes } = scope;
   const results = { counted, read: saved.read.bind(saved), file: saved.file };
   // Scripts expect the JSON to compare with the first grid point, even if it has no median.
@@ -78,7 +78,7 @@ export function reportResults(
   const points = summarizeExperiment(experiment, results, reference);
   const outcome = { points, reference };
   printChanges(changes);
-  if (text.figure) writeFigure(text.figure, saved, scope);
+  if (text.figure) await writeFigure(text.figure, saved, scope);
   if (isJson) {
     const { sentences, limits } = concludePrimary(experiment, results);
     printJson<'experiment'>({

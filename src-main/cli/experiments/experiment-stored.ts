@@ -2,10 +2,7 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describesStoredTrials, findChanges, isStoredExperiment } from '../../experiments/results/changes.ts';
-import {
-  withStoredResults,
-  type ExperimentResultsDatabase,
-} from '../../experiments/results/saved-results.ts';
+import { withStoredResults, ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import { buildOutline, readStoredOutline } from '../../experiments/results/stored-outline.ts';
 import { getMaxTrialCount, type ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { experimentFieldsSchema, type ExperimentFields } from '../../experiments/trials/experiment-fields.ts';
@@ -26,7 +23,7 @@ export function reportStoredResults(
   source: ExperimentSource,
   shard: Shard | undefined,
   flags: ExperimentFlags,
-): number | undefined {
+): Promise<number> | number | undefined {
   if (flags.out === undefined) return undefined;
   return withStoredResults(path.resolve(flags.out), (saved) => {
     if (!isDeepStrictEqual(saved.asked?.shard, shard)) return undefined;
@@ -46,8 +43,13 @@ export function reportStoredResults(
     );
     if ((changes.changed ?? changes.corrections) === undefined)
       printNotice('These are stored results. This installation cannot add trials to them.');
-    if (shard === undefined)
-      return reportResults(source.name, saved, request, { experiment, counted, changes });
+    if (shard === undefined) {
+      // The report ends after `saved` is closed, so it needs its own connection.
+      const own = new ExperimentResultsDatabase(saved.file);
+      return reportResults(source.name, own, request, { experiment, counted, changes }).finally(() =>
+        own.close(),
+      );
+    }
     const trials = counted.reduce((sum, count) => sum + count, 0);
     return reportShard(source.name, { shard, trials, file: saved.file, changes }, flags);
   });

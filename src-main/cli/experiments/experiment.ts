@@ -101,7 +101,7 @@ async function experiment(
     return await run(source, shard, threads, flags, submission);
   } catch (error) {
     const isRefusal = error instanceof FileError || error instanceof ResultsFileError;
-    const code = isRefusal ? reportStoredResults(source, shard, flags) : undefined;
+    const code = isRefusal ? await reportStoredResults(source, shard, flags) : undefined;
     if (code === undefined) throw error;
     return code;
   }
@@ -177,7 +177,7 @@ async function run(
     };
     if (shard === undefined) {
       const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
-      return isWhole ? report(name, asked, results, request) : reportInterruption(results);
+      return isWhole ? await report(name, asked, results, request) : reportInterruption(results);
     }
     const trials = await runInterruptibly((signal) => runShard({ ...plan, signal }, shard));
     if (trials === undefined) return reportInterruption(results);
@@ -206,7 +206,7 @@ async function merge(
     const plan = { experiment: asked, results, folder, threads };
     const isWhole = await runInterruptibly((signal) => mergeShards(found, { ...plan, signal }));
     const name = found.shards[0].asked.name ?? asked.title;
-    return isWhole ? report(name, asked, results, request) : reportInterruption(results);
+    return isWhole ? await report(name, asked, results, request) : reportInterruption(results);
   } finally {
     results.close();
   }
@@ -230,15 +230,15 @@ function reportInterruption({ file }: ResultsFile): number {
   return 1;
 }
 
-function report(
+async function report(
   name: string,
   asked: ExperimentOutline,
   { file }: ResultsFile,
   request: ReportRequest,
-): number {
+): Promise<number> {
   const saved = new ExperimentResultsDatabase(file);
   try {
-    return reportResults(name, saved, request, { ...readReportScope(saved), experiment: asked });
+    return await reportResults(name, saved, request, { ...readReportScope(saved), experiment: asked });
   } finally {
     saved.close();
   }

@@ -10,6 +10,7 @@ import {
 import { computed, ref, shallowRef, useTemplateRef } from 'vue';
 import { toFileStem } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import type { ChartTable } from './chart-table.ts';
@@ -74,7 +75,7 @@ async function save(name: string, load = props.table.loadWhole): Promise<void> {
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" align="end" :side-offset="4">
         <DropdownMenuItem class="menu-item" :disabled="!figures" @select="openFigure">
-          Figure… <span class="text-t2">PDF, SVG or PNG</span>
+          Figure… <span class="text-t2">{{ HAS_LAB ? 'PDF, SVG or PNG' : 'SVG or PNG' }}</span>
         </DropdownMenuItem>
         <DropdownMenuItem class="menu-item" :disabled="table.rows.length === 0" @select="save(stem)">
           CSV <span class="text-t2">chart data</span>

@@ -5,16 +5,17 @@ import {
   cropFigure,
   drawFigure,
   renderFigureCsv,
-  renderFigurePdf,
   renderFigureSvg,
 } from '../../../src-main/api/index.ts';
 import type { Figure, FigureKind, FigureStyle } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import { toSvgDataUrl } from '../../../src-main/explain/drawing/svg-image.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import ChoiceRow from '../ChoiceRow.vue';
 import ModalDialog from '../ModalDialog.vue';
 import { convertToPrintPng } from './rasterize.ts';
+import renderPdf from './render-pdf.ts';
 import ErrorMessage from '../ErrorMessage.vue';
 
 /** Exports a figure for a paper. The user sets its size, labels and style, and sees a preview. */
@@ -24,7 +25,7 @@ const { error, attempt } = useActionWithError();
 
 /** The height of the text on a typical page: 9 inches, in points. */
 const PAGE_HEIGHT = 648;
-const FORMATS = ['csv', 'png', 'svg', 'pdf'] as const;
+const FORMATS = ['csv', 'png', 'svg', ...(HAS_LAB ? (['pdf'] as const) : [])] as const;
 const LABELS = {
   title: 'Title',
   xLabel: 'X axis',
@@ -115,7 +116,7 @@ function edit(key: string, event: Event): void {
 
 async function encode(format: (typeof FORMATS)[number]): Promise<Blob> {
   if (format === 'csv') return new Blob([renderData()], { type: 'text/csv' });
-  if (format === 'pdf') return new Blob([renderFigurePdf(drawing.value)], { type: 'application/pdf' });
+  if (format === 'pdf') return renderPdf(drawing.value);
   const image = new Blob([svg.value], { type: 'image/svg+xml' });
   return format === 'svg' ? image : convertToPrintPng(image);
 }
@@ -233,7 +234,7 @@ function save(format: (typeof FORMATS)[number]): void {
         :key="format"
         type="button"
         class="button"
-        :class="format === 'pdf' && 'button-primary'"
+        :class="format === FORMATS.at(-1) && 'button-primary'"
         @click="save(format)"
       >
         Save {{ format === 'csv' ? 'data as CSV' : format.toUpperCase() }}

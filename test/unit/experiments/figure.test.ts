@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseFigureFlags } from '../../../src-main/cli/experiments/experiment-figure.ts';
 import { COLUMN_WIDTHS, drawFigure } from '../../../src-main/experiments/figure/draw-figure.ts';
 import { measureFigureText } from '../../../src-main/experiments/figure/drawing.ts';
-import { renderFigurePdf, renderFigureSvg } from '../../../src-main/experiments/figure/figure-files.ts';
+import { renderFigureSvg } from '../../../src-main/experiments/figure/figure-svg.ts';
 import {
   chooseParameterScale,
   chooseStatisticScale,
@@ -186,16 +186,6 @@ describe('the figure of an experiment', () => {
   it('is written at its print size, with the title as text', () => {
     const drawing = drawFigure(figureOf('parameter', ROWS, '<b> (–)'), ONE_COLUMN);
     expect(renderFigureSvg(drawing)).toMatch(/^<svg [^>]*width="240pt".*>&lt;b&gt; \(–\)<\/text>/s);
-    const pdf = renderFigurePdf(drawing);
-    expect(pdf).toContain(`/MediaBox [0 0 240 ${drawing.height}]`);
-    expect(pdf).toContain('<3c623e20289629> Tj');
-    const offsets = [...pdf.matchAll(/^(\d{10}) 00000 n/gm)].map(([, offset]) => Number(offset));
-    expect(offsets.map((at) => pdf.slice(at, at + 7))).toEqual([1, 2, 3, 4, 5].map((n) => `${n} 0 obj`));
-  });
-
-  it('is refused as a PDF if the font lacks a character', () => {
-    const drawing = drawFigure(figureOf('cdf', ROWS, '選挙'), ONE_COLUMN);
-    expect(() => renderFigurePdf(drawing)).toThrow(/no character "選".*SVG/);
   });
 
   it.each([

@@ -41,11 +41,15 @@ afterEach(() => {
 });
 
 /** Returns the texts of the figure that the command line writes. */
-function draw(flags: FigureFlags): string {
+async function draw(flags: FigureFlags): Promise<string> {
   const saved = new ExperimentResultsDatabase(inRoot(id, 'results.db'));
   try {
     const scope = readReportScope(saved);
-    writeFigure(parseFigureFlags({ figure: inRoot('a.svg'), ...flags }, scope.experiment), saved, scope);
+    await writeFigure(
+      parseFigureFlags({ figure: inRoot('a.svg'), ...flags }, scope.experiment),
+      saved,
+      scope,
+    );
   } finally {
     saved.close();
   }
@@ -55,14 +59,14 @@ function draw(flags: FigureFlags): string {
 it('shares the choice between the command line and the window', async () => {
   expect((await readOutcome()).figureChoice).toEqual({});
   await queryHandlers.saveFigureChoice(root, { id, choice: { chart: 'parameter', statistic: 'max' } });
-  expect(draw({ figureYScale: 'log' })).toContain('max, log scale');
+  expect(await draw({ figureYScale: 'log' })).toContain('max, log scale');
   expect((await readOutcome()).figureChoice).toEqual({
     chart: 'parameter',
     statistic: 'max',
     measureScale: 'log',
   });
-  expect(draw({})).toContain('max, log scale');
-  draw({ figureYScale: 'auto' });
+  expect(await draw({})).toContain('max, log scale');
+  await draw({ figureYScale: 'auto' });
   expect((await readOutcome()).figureChoice).not.toHaveProperty('measureScale');
 });
 
@@ -75,15 +79,15 @@ it('reads every field of a choice in version 1', async () => {
 
 it('draws the figure, with a warning, if the choice can be neither read nor saved', async () => {
   mkdirSync(inRoot(id, 'figure-choice.json'));
-  expect(draw({ figureStatistic: 'mean' })).toContain('Means, without');
+  expect(await draw({ figureStatistic: 'mean' })).toContain('Means, without');
   expect(vi.mocked(process.stderr).write.mock.calls.join()).toContain('figure-choice.json');
   expect((await readOutcome()).figureChoice).toEqual({});
 });
 
-it('draws results in a read-only folder', () => {
+it('draws results in a read-only folder', async () => {
   chmodSync(inRoot(id), 0o555);
   try {
-    expect(draw({ figureStatistic: 'max' })).toContain('Maxima');
+    expect(await draw({ figureStatistic: 'max' })).toContain('Maxima');
   } finally {
     chmodSync(inRoot(id), 0o755);
   }

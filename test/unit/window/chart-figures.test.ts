@@ -4,10 +4,10 @@ import {
   cropFigure,
   drawFigure,
   renderFigureCsv,
-  renderFigurePdf,
   renderFigureSvg,
 } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
+import { renderPdf } from '../../../src-main/cli/experiments/render-pdf.ts';
 import {
   describeCdfChart,
   describeHistogram,
@@ -70,12 +70,12 @@ describe('the figure of a chart', () => {
     expect(rowsOf(figure)[3]).toBe('p50,2,');
   });
 
-  it('shades a fault until the end of the run, and names it in characters that a PDF has', () => {
+  it('shades a fault until the end of the run, and names it in characters that a PDF has', async () => {
     const fault = { type: 'loss', targets: ['n1>n2'], parameters: {}, fromNs: 1e9, toNs: null };
     const figure = latencyFigure([], { ...NO_MARKS, faults: [fault] });
     expect(figure.shaded).toEqual([{ from: 1, to: 4 }]);
     expect(figure.note).toMatch(/^Grey: a fault is active \(loss.* n1 to n2 at 1 s\)\.$/);
-    expect(renderFigurePdf(draw(figure))).toMatch(/^%PDF/);
+    expect(Buffer.from(await renderPdf(draw(figure))).toString()).toMatch(/^%PDF/);
   });
 
   it('stacks the phases of an election in different shades, without the unknown ones', () => {
