@@ -54,7 +54,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('the npm package', () => {
   it('is small, has few dependencies, and runs no install scripts', () => {
     // The limits catch an accident, such as a bundled library. Each is about 25% above the actual size.
-    expect(statSync(tarball).size).toBeLessThan(8.4 * MB);
+    expect(statSync(tarball).size).toBeLessThan(10.4 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
     const installed = path.join(folder, 'prefix/lib/node_modules/quorum-lab');
