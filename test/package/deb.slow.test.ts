@@ -140,7 +140,8 @@ describe('the Debian package', () => {
 
   it('writes a PDF figure with the font from its archive', async () => {
     const file = path.join(folder, 'figure.pdf');
-    await lab('experiment', 'raft-and-paxos', '--trials=2', '--figure', file);
+    const oneTrial = ['raft-and-paxos', '--trials=1', '--only=protocol=raft', '--only=nodes=3'];
+    await lab('experiment', ...oneTrial, '--figure', file);
     expect(readFileSync(file, 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
   });
 

@@ -88,7 +88,8 @@ describe('the npm package', () => {
 
   it('ships the font of PDF figures, and its licence', async () => {
     const file = path.join(folder, 'figure.pdf');
-    await lab('experiment', 'raft-and-paxos', '--trials=2', '--figure', file, '--figure-title=Łódź');
+    const oneTrial = ['raft-and-paxos', '--trials=1', '--only=protocol=raft', '--only=nodes=3'];
+    await lab('experiment', ...oneTrial, '--figure', file, '--figure-title=Łódź');
     expect(readFileSync(file, 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
     expect(readFileSync(path.join(command, '../../renderer/font-licences.md'), 'utf8')).toContain('Arimo');
   });
