@@ -4,6 +4,7 @@ import tailwindcss from '@tailwindcss/vite';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
 import { build, type InlineConfig, type Plugin } from 'vite';
+import { hashTrialSources } from './src-main/experiments/trials/code-identity.ts';
 
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
@@ -203,6 +204,7 @@ function replayViewer(): Plugin {
 export default defineConfig({
   main: {
     plugins: [withoutSharedChunks(STARTED_OFTEN), pdfFiles()],
+    define: { BUNDLED_CODE_IDENTITY: JSON.stringify(hashTrialSources(source('src-main'))) },
     build: {
       target: NODE,
       // Bundle these packages. Otherwise each child process would resolve and compile hundreds of files at

@@ -38,4 +38,3 @@ grid:
 
 trials: 100
 measures: [outage, election, detection, campaign, firstCommit, splitVotes]
-rows: systems

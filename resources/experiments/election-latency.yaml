@@ -68,4 +68,3 @@ measures: [election, detection, campaign, splitVotes, termsWithoutLeader]
 published: { curves: election-latency, by: range }
 # A request takes 2 ms on average, and the candidate's disk and the link add 1 ms.
 closedForm: { servers: 5, alive: 4, latencyMs: 3, timeoutMs: <range.timers.electionTimeoutMs> }
-rows: ranges

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
-import { replaceUnprintable } from '../../src-main/api/index.ts';
-import { describeOutdatedAnswer } from '../../src-main/explain/summary-layout/what-if-table.ts';
+import { describeCorrections, replaceUnprintable } from '../../src-main/api/index.ts';
 import { listSummaryWithScope } from '../../src-main/explain/summary-layout/what-if-table.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
 import CommandButton from '../components/CommandButton.vue';
@@ -74,7 +73,7 @@ watch(
           </div>
         </template>
         <div v-else-if="result">
-          <p v-if="describeOutdatedAnswer(result)" class="text-fault">{{ describeOutdatedAnswer(result) }}</p>
+          <p v-if="result.corrections" class="text-fault">{{ describeCorrections(result) }}</p>
           <p v-for="(sentence, at) in HAS_LAB ? result.summary : listSummaryWithScope(result)" :key="at">
             <NamedText :text="sentence" :names="result.members" />
           </p>

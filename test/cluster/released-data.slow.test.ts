@@ -15,14 +15,7 @@ const [FAILOVER, THROUGHPUT] = [path.join(SAMPLES, 'failover.yaml'), path.join(S
 const LATENCY = ['election-latency', '--only=range=150-300', '--trials=4', '--quantiles=50'];
 /** The medians are those that the releases printed. */
 const ELECTIONS = [{ p50: 1670.101221 }, { p50: 1778.609988 }];
-const RELEASES = [
-  { release: '00fe8b83', throughput: 20.492564002137666, omitsOutages: true },
-  { release: 'aa1083f2', throughput: 20.191600734372354, omitsOutages: false },
-];
-const CHANGED = [
-  { kind: 'profile', name: 'nomad' },
-  { kind: 'scenario', name: 'leader-crash' },
-];
+const RELEASES = ['00fe8b83', 'aa1083f2'];
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-releases-'));
 const current = { main, createAppBackend };
@@ -56,10 +49,10 @@ function useDataFolder(release: string): (file: string) => string {
   return (file) => path.join(home, file);
 }
 
-describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...one, isChanged }))))(
+describe.each(RELEASES.flatMap((release) => [false, true].map((isChanged) => ({ release, isChanged }))))(
   'the data of $release (built-in files changed: $isChanged)',
-  ({ release, throughput, omitsOutages, isChanged }) => {
-    const changes = isChanged ? { changed: CHANGED } : {};
+  ({ release, isChanged }) => {
+    const changes = { corrections: { ranWithoutBug: false } };
     const corrections = { corrections: { measures: ['throughput'] } };
     const getInstallation = (): typeof current => {
       // The built child processes would read the resources of the checkout.
@@ -76,8 +69,6 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
       };
       const print = (out: string, ...args: string[]) =>
         run('experiment', ...args, '--workers=1', '--out', at(`experiments/${out}`));
-      const merge = (name: string) =>
-        print(`${name}/merged`, 'merge', ...[1, 2].map((index) => at(`experiments/${name}/shard-${index}`)));
 
       const failover = { points: ELECTIONS, system: { version: '0.1.0' }, ...changes };
       const whole = await print('failover/whole', FAILOVER, '--figure', at('figure.svg'));
@@ -87,24 +78,10 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
         trials: 4,
         ...changes,
       });
-      expect(await merge('failover')).toMatchObject(failover);
-      expect(await print('failover/merged', FAILOVER)).toMatchObject(failover);
-
-      for (const printed of [await merge('throughput'), await print('throughput/merged', THROUGHPUT)]) {
-        expect(printed).toMatchObject({ points: [{ p50: throughput }], ...corrections });
-        expect(printed.stderr.includes('for throughput, the stored values can leave out an outage')).toBe(
-          omitsOutages,
-        );
-      }
+      expect(whole.stderr.match(/^warning: /gm)).toHaveLength(1);
+      expect(await print('throughput/shard-1', THROUGHPUT, '--shard=1/2')).toMatchObject(corrections);
       const latency = await print('election-latency/whole', ...LATENCY);
-      expect(latency).toMatchObject({ ranges: [{ p50: 172.61936400000002 }] });
-      if (isChanged) {
-        expect(
-          whole.stderr.match(/the profile nomad and the scenario leader-crash have changed/g),
-        ).toHaveLength(1);
-        expect(readFileSync(at('figure.svg'), 'utf8')).toContain('nomad');
-        expect(latency.stderr).toContain('the profile raft-paper and the experiment election-latency have');
-      }
+      expect(latency).toMatchObject({ points: [{ p50: 172.61936400000002 }] });
 
       expect(
         await run('exercise', 'grade', at('exercise-results.json'), '--exercise', at('course.yaml')),
@@ -126,7 +103,7 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
       expect(await read('throughput/shard-1')).toMatchObject({ done: 2, ...corrections });
       await expect(
         lab.call('openTrial', { resultsId: 'failover/whole', point: 0, trial: 1 }),
-      ).rejects.toThrow('cannot be replayed, because another version of the simulation ran it');
+      ).rejects.toThrow('cannot be replayed, because another version of Quorum Lab');
 
       expect(await lab.call('listExercises', {})).toMatchObject({
         title: 'Week 1',
@@ -142,20 +119,11 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
   },
 );
 
-it('never mixes trials from before and after a change or a correction', async () => {
-  const [older, newer] = [useDataFolder('00fe8b83'), useDataFolder('aa1083f2')];
-  for (const [name, file] of Object.entries({ failover: FAILOVER, throughput: THROUGHPUT })) {
-    const [first, second] = [`experiments/${name}/shard-1`, `experiments/${name}/shard-2`];
-    const out = `--out=${older(name)}`;
-    const refusal = (text: string): object => ({ code: 2, stderr: expect.stringContaining(text) });
-    expect(await callCli('experiment', 'merge', older(first), newer(second), out)).toMatchObject(
-      refusal('cannot be merged'),
-    );
-    // The later release records no traces, which saves time.
-    await captureCli(() => later.main(['experiment', 'merge', older(first), older(second), out]));
-    for (const flags of [[out], ['--shard=1/2', `--out=${older(first)}`]])
-      expect(await callCli('experiment', file, '--trials=6', ...flags)).toMatchObject(
-        refusal('an earlier version'),
-      );
-  }
+it('names the built-in files that have changed since the same code ran the trials, and adds none', async () => {
+  const args = ['experiment', FAILOVER, '--workers=1', '--json', '--out', path.join(folder, 'same-code')];
+  const { points } = JSON.parse((await callCli(...args)).stdout);
+  const { stdout, stderr } = await captureCli(() => later.main(args));
+  expect(JSON.parse(stdout)).toMatchObject({ points, reuse: { ran: 0 } });
+  expect(stderr).toContain('the profile nomad and the scenario leader-crash have changed');
+  expect((await captureCli(() => later.main([...args, '--trials=6']))).code).toBe(2);
 });

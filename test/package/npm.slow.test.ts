@@ -74,6 +74,13 @@ describe('the npm package', () => {
     expect((await lab('diagnose', 'samples/etcd-slow-disk')).stdout).toMatch(/slow\s+disk/);
   });
 
+  it('has the same code identity as the sources', async () => {
+    const study = path.join(root, 'test/golden/results/heartbeats.yaml');
+    const args = ['experiment', study, '--json', '--out', path.join(folder, 'study')];
+    await run(process.execPath, [path.join(root, 'src-main/cli/main.ts'), ...args], { env: environment() });
+    expect(JSON.parse((await lab(...args, '--trials=3')).stdout).reuse).toEqual({ reused: 4, ran: 2 });
+  });
+
   it('ships the questions', async () => {
     const { stdout } = await lab('run', 'why/two-phases', '--engine', 'simulation');
     expect(stdout).toMatch(/Without Prepare\s+Slot 1\nn1 .*\[1\.n1 x=red\]/);

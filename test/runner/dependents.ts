@@ -1,5 +1,5 @@
 /** Finds the files that load given files: through imports, as the script of a process or thread, or as text. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { CHILD_SOURCES } from '../../src-main/processes/child-entries.ts';
 import { importsOf, sourcesUnder } from '../lint/graph.ts';
@@ -16,6 +16,7 @@ export const INDIRECT_LOADS: Readonly<Record<string, RegExp>> = {
   'src-renderer/features/inspector/inspector-registry.ts':
     /^src-renderer\/features\/inspector\/\w+Inspector\.vue$/,
   'src-renderer/views/available.ts': /^src-renderer\/views\/\w+View\.vue$/,
+  'test/cluster/edited-checkout.slow.test.ts': /^src-main\/.*\.ts$/,
   'test/cluster/json-reference.slow.test.ts': /^src-main\/.*\.ts$/,
   'test/cluster/released-data.slow.test.ts': /^src-main\/.*\.ts$/,
   'test/twins/twins.ts': /\.twin\.ts$/,
@@ -80,5 +81,13 @@ export function findDependents(root: string, files: readonly string[]): Set<stri
   const loaders = Map.groupBy(loads, ({ to }) => to);
   const found = new Set(files);
   for (const file of found) for (const { from } of loaders.get(file) ?? []) found.add(from);
+  return found;
+}
+
+/** Returns `file` and every existing file that it loads, directly or indirectly. Paths are relative to `root`. */
+export function findLoaded(root: string, file: string): Set<string> {
+  const found = new Set([file]);
+  for (const one of found)
+    for (const next of listLoaded(root, one, [])) if (existsSync(path.join(root, next))) found.add(next);
   return found;
 }

@@ -156,7 +156,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   experiments: {
     files: 'src-main/experiments src-main/cli/experiments resources/experiments test/golden/results',
     tests: `unit/experiments cluster/scenarios/shards cluster/scenarios/slurm-jobs cluster/scenarios/trials
-      cluster/systems/etcd-claim e2e/experiments unit/released/finished-folders`,
+      cluster/edited-checkout cluster/systems/etcd-claim e2e/experiments unit/released/finished-folders`,
   },
   'experiments in the window': {
     files: `src-main/experiments/figure src-main/experiments/plan src-main/experiments/questions
@@ -166,7 +166,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   'What if': {
     files: `src-main/experiments/what-if src-main/lab/what-if src-renderer/features/what-if
       src-renderer/views/WhatIfView.vue src-main/explain/reproduction`,
-    tests: 'cluster/traces/what-if e2e/run-again e2e/views/what-if',
+    tests: 'cluster/traces/what-if unit/released/finished-folders e2e/run-again e2e/views/what-if',
   },
   exercises: {
     files: `src-main/exercises src-main/lab/teaching src-renderer/features/exercises

@@ -61,7 +61,10 @@ function addWhatIfCommand(program: LabCommand): void {
     .command('what-if')
     .summary('Say which setting would have helped in an incident')
     .description('Say which setting would have helped in an incident, and what it costs.')
-    .argument('<input...>', 'server logs, a trace, or the name or file of a scenario; - for standard input')
+    .argument(
+      '[input...]',
+      'server logs, a trace, the name or file of a scenario, or the folder of a stored answer; - for standard input',
+    )
     .option(
       '--incident <n>',
       'the incident that "diagnose" lists (default: the worst in logs, and all in a run)',
@@ -80,7 +83,10 @@ function addWhatIfCommand(program: LabCommand): void {
       "run on real processes: an installed etcd, consul or nomad, or lab for the lab's nodes",
     )
     .option('--trials <count>', `the runs of each setting (default: ${simulation}, or ${real} with --system)`)
-    .option('--out <folder>', 'save the experiment, its trials and the answer')
+    .option(
+      '--out <folder>',
+      'save the experiment, its trials and the answer; without an input, show the answer that is stored there',
+    )
     .force(PROTECTED_IN_FOLDER);
   addInputOptions(command)
     .details('the ranges, the assumptions and the error of the model')

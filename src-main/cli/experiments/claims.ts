@@ -5,6 +5,8 @@
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, type ClaimFile } from '../../experiments/claims/claim-file.ts';
+import { countClaimTrials } from '../../experiments/claims/claim-results.ts';
+import { countReuse, describeReuse } from '../../experiments/model/result-changes.ts';
 import { planRealSystems } from '../../experiments/claims/real-system.ts';
 import { findRunSystem, readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { getClaimResultsFolder } from '../../experiments/claims/reports.ts';
@@ -51,6 +53,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   const root =
     flags.out === undefined ? getClaimResultsFolder(openDataRoot().experiments) : path.resolve(flags.out);
   const folder = findOrCreateOutputFolder(root, claims);
+  const reused = countClaimTrials(folder, claims);
   const tell = createProgressReporter();
   const reports = await runInterruptibly((signal) =>
     runClaimExperiments({ claims, folder, threads, engine, signal, progress: (what, at) => tell(at, what) }),
@@ -64,8 +67,12 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   // The measurements of a real system are details, unless the user asked for that system.
   const showsDetails =
     flags.details === true || (flags.system !== undefined && reports.some(({ realSystem }) => realSystem));
-  if (flags.json) printJson<'experiment claims'>({ claims: reports, results: folder });
+  const total = countClaimTrials(folder, claims);
+  const reuse = countReuse(total, total - reused);
+  if (flags.json)
+    printJson<'experiment claims'>({ claims: reports, results: folder, ...(reuse && { reuse }) });
   else printWithHints(formatClaims(reports, folder, showsDetails));
+  if (reuse !== undefined) printNotice(describeReuse(reuse));
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 

@@ -1,5 +1,10 @@
 /** Prints the results of `quorum-lab experiment`. */
-import { describeChangedFiles, describeCorrections } from '../../experiments/model/result-changes.ts';
+import {
+  countReuse,
+  describeChangedFiles,
+  describeCorrections,
+  describeReuse,
+} from '../../experiments/model/result-changes.ts';
 import type { ResultChanges } from '../../experiments/model/results.ts';
 import type { ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
@@ -31,6 +36,8 @@ export interface ReportRequest extends TextRequest {
 interface CompletedShard {
   readonly shard: Shard;
   readonly trials: number;
+  /** How many of the trials this command ran. */
+  readonly ran: number;
   readonly file: string;
   readonly changes?: ResultChanges;
 }
@@ -63,31 +70,40 @@ function listSelectionArguments(
   ].map(quoteForShell);
 }
 
-/** Prints the statistics of a complete experiment and returns the exit code. */
+/**
+ * Prints the statistics of a complete experiment and returns the exit code.
+ *
+ * @param added The number of trials that this command added to the results.
+ */
 export async function reportResults(
   name: string,
   saved: ExperimentResultsDatabase,
   { isJson, ...text }: ReportRequest,
   scope: ReportScope,
+  added: number,
 ): Promise<number> {
   const { experiment, counted, changes } = scope;
   const results = { counted, read: saved.read.bind(saved), file: saved.file };
-  // Scripts expect the JSON to compare with the first grid point, even if it has no median.
-  const preferred = isJson ? text.against : findTableReference(experiment, results, text.against);
-  const reference = preferred ?? experiment.chosen[0] ?? 0;
+  const reference =
+    findTableReference(experiment, results, text.against) ?? text.against ?? experiment.chosen[0] ?? 0;
   const points = summarizeExperiment(experiment, results, reference);
   const outcome = { points, reference };
+  const reuse = countReuse(
+    points.reduce((sum, { trials, failed }) => sum + trials + failed, 0),
+    added,
+  );
   printChanges(changes);
   if (text.figure) await writeFigure(text.figure, saved, scope);
   if (isJson) {
     const { sentences, limits } = concludePrimary(experiment, results);
     printJson<'experiment'>({
       ...changes,
+      ...(reuse && { reuse }),
       conclusion: sentences,
       limits,
       ...inJson(name, experiment, outcome, saved),
     });
-  } else printWithHints(formatExperiment(experiment, results, outcome, text));
+  } else printWithHints(formatExperiment(experiment, results, outcome, text, reuse));
   return hasPassed(experiment, points) ? 0 : 1;
 }
 
@@ -105,9 +121,10 @@ function hasPassed(
 /** Says that a shard is complete and returns the exit code. */
 export function reportShard(
   name: string,
-  { shard, trials, file, changes = {} }: CompletedShard,
+  { shard, trials, ran, file, changes = {} }: CompletedShard,
   { json }: ExperimentFlags,
 ): number {
+  const reuse = countReuse(trials, ran);
   printChanges(changes);
   if (json)
     printJson<'experiment --shard'>({
@@ -117,8 +134,12 @@ export function reportShard(
       trials,
       results: file,
       ...changes,
+      ...(reuse && { reuse }),
     });
-  else print(`Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).\nResults: ${file}`);
+  else
+    print(
+      `Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).${reuse ? ` ${describeReuse(reuse)}` : ''}\nResults: ${file}`,
+    );
   return 0;
 }
 
@@ -134,7 +155,7 @@ function printChanges(changes: ResultChanges): void {
  */
 function inJson(
   name: string,
-  { title, engine, seed, measures, rows, points: all, chosen }: ExperimentOutline,
+  { title, engine, seed, measures, points: all, chosen }: ExperimentOutline,
   { points, reference }: ExperimentOutcome,
   { file, version }: ExperimentResultsDatabase,
 ): Omit<ExperimentJson, 'conclusion' | 'limits'> {
@@ -151,7 +172,7 @@ function inJson(
     seed,
     measure: first,
     comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
-    [rows]: points.map(({ labels, figures, rates, overload, ...rest }, at): ConfigurationJson => ({
+    points: points.map(({ labels, figures, rates, overload, ...rest }, at): ConfigurationJson => ({
       // A grid parameter may be named `overload`, and then keeps its value.
       overload,
       ...labels,

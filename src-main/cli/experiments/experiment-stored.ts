@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describesStoredTrials, findChanges, isStoredExperiment } from '../../experiments/results/changes.ts';
-import { withStoredResults, ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
-import { buildOutline, readStoredOutline } from '../../experiments/results/stored-outline.ts';
+import { tryOpenResults, type ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
+import { buildOutline } from '../../experiments/results/stored-outline.ts';
 import { getMaxTrialCount, type ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { experimentFieldsSchema, type ExperimentFields } from '../../experiments/trials/experiment-fields.ts';
 import { expandGrid } from '../../experiments/trials/parameters.ts';
@@ -19,20 +19,22 @@ import { applySelectionFlags } from './experiment-selection.ts';
 import type { ExperimentSource } from './experiment-source.ts';
 
 /** Returns the exit code, or undefined if `--out` does not contain every trial that the command asks for. */
-export function reportStoredResults(
+export async function reportStoredResults(
   source: ExperimentSource,
   shard: Shard | undefined,
   flags: ExperimentFlags,
-): Promise<number> | number | undefined {
-  if (flags.out === undefined) return undefined;
-  return withStoredResults(path.resolve(flags.out), (saved) => {
-    if (!isDeepStrictEqual(saved.asked?.shard, shard)) return undefined;
+): Promise<number | undefined> {
+  const saved = flags.out === undefined ? undefined : tryOpenResults(path.resolve(flags.out));
+  if (saved === undefined) return undefined;
+  try {
+    if (saved.summary('').state === 'running' || !isDeepStrictEqual(saved.asked.shard, shard))
+      return undefined;
     const current = readYaml(source.file, source.text, experimentFieldsSchema).value;
     const isBuiltIn = isOfBuiltIn(saved, source, current, flags);
     if (!isBuiltIn && !describesStoredTrials(saved, current, path.dirname(source.file))) return undefined;
     const fields = isBuiltIn ? saved.fields : current;
     const experiment = applySelectionFlags(buildOutline(saved, fields), flags, source.builtIn !== undefined);
-    if (!isDeepStrictEqual(experiment.measures, readStoredOutline(saved).measures)) return undefined;
+    if (!isDeepStrictEqual(experiment.measures, saved.asked.measures)) return undefined;
     if (!ranAsRequested(experiment, fields, flags)) return undefined;
     const counted = countStoredTrials(saved, experiment, shard);
     if (counted === undefined) return undefined;
@@ -43,28 +45,24 @@ export function reportStoredResults(
     );
     if ((changes.changed ?? changes.corrections) === undefined)
       printNotice('These are stored results. This installation cannot add trials to them.');
-    if (shard === undefined) {
-      // The report ends after `saved` is closed, so it needs its own connection.
-      const own = new ExperimentResultsDatabase(saved.file);
-      return reportResults(source.name, own, request, { experiment, counted, changes }).finally(() =>
-        own.close(),
-      );
-    }
+    if (shard === undefined)
+      return await reportResults(source.name, saved, request, { experiment, counted, changes }, 0);
     const trials = counted.reduce((sum, count) => sum + count, 0);
-    return reportShard(source.name, { shard, trials, file: saved.file, changes }, flags);
-  });
+    return reportShard(source.name, { shard, trials, ran: 0, file: saved.file, changes }, flags);
+  } finally {
+    saved.close();
+  }
 }
 
 /** True if the results come from any version of the built-in experiment that the command names. */
 function isOfBuiltIn(
-  { asked, head, points }: ExperimentResultsDatabase,
+  { asked, points }: ExperimentResultsDatabase,
   { builtIn }: ExperimentSource,
-  { title, grid = {} }: ExperimentFields,
+  { grid = {} }: ExperimentFields,
   { timeouts }: ExperimentFlags,
 ): boolean {
   if (builtIn === undefined) return false;
-  if (timeouts === undefined)
-    return asked?.builtIn === undefined ? head.title === title : asked.builtIn === builtIn;
+  if (timeouts === undefined) return asked.builtIn === builtIn;
   return isDeepStrictEqual(
     points.map(({ labels }) => labels),
     expandGrid(grid).map(({ labels }) => labels),

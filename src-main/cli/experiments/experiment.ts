@@ -181,7 +181,7 @@ async function run(
     }
     const trials = await runInterruptibly((signal) => runShard({ ...plan, signal }, shard));
     if (trials === undefined) return reportInterruption(results);
-    return reportShard(name, { shard, trials, file: results.file }, flags);
+    return reportShard(name, { shard, trials, ran: results.added, file: results.file }, flags);
   } finally {
     results.close();
   }
@@ -233,12 +233,12 @@ function reportInterruption({ file }: ResultsFile): number {
 async function report(
   name: string,
   asked: ExperimentOutline,
-  { file }: ResultsFile,
+  { file, added }: ResultsFile,
   request: ReportRequest,
 ): Promise<number> {
   const saved = new ExperimentResultsDatabase(file);
   try {
-    return await reportResults(name, saved, request, { ...readReportScope(saved), experiment: asked });
+    return await reportResults(name, saved, request, { ...readReportScope(saved), experiment: asked }, added);
   } finally {
     saved.close();
   }

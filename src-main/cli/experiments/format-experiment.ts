@@ -14,7 +14,8 @@ import {
 } from '../../experiments/model/caveats.ts';
 import { describeGridPoint, renameLabels } from '../../experiments/model/grid-point-names.ts';
 import { formatRealRunSize } from '../../experiments/model/real-run.ts';
-import { formatSystems } from '../../experiments/model/results.ts';
+import { describeReuse } from '../../experiments/model/result-changes.ts';
+import { formatSystems, type TrialReuse } from '../../experiments/model/results.ts';
 import { getMeasureSummary, listMeasureSummaries } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
@@ -73,6 +74,7 @@ export function formatExperiment(
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
   { against, showsDetails, hasOutFolder, selection }: TextRequest,
+  reuse?: TrialReuse,
 ): Printout {
   const {
     measures: [primary = ''],
@@ -91,7 +93,7 @@ export function formatExperiment(
     ...listWarnings(named),
     against !== undefined &&
       `The differences are from the median with ${describeGridPoint({ labels: renameLabels(experiment.points[reference]?.labels ?? {}, names) })}${against === reference ? '' : ', because the row of --against has none'}.`,
-    `${describeMethod(experiment, points)} ${showsSafety ? describeSafety(points) : ''}`,
+    `${describeMethod(experiment, points, reuse)} ${showsSafety ? describeSafety(points) : ''}`,
   ];
   const text = formatAnswer({
     sentences: [
@@ -109,10 +111,10 @@ export function formatExperiment(
     details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
     next: [`Results: ${results.file}`],
   });
-  const reuse = 'To reuse these trials, add --out with the folder of the results.';
+  const reuseHint = 'To reuse these trials, add --out with the folder of the results.';
   return {
     text,
-    hints: [...offerRealRun(conclusion, selection), ...(showsDetails && !hasOutFolder ? [reuse] : [])],
+    hints: [...offerRealRun(conclusion, selection), ...(showsDetails && !hasOutFolder ? [reuseHint] : [])],
   };
 }
 
@@ -130,6 +132,7 @@ function offerRealRun({ realRun }: MeasureConclusion, selection: TextRequest['se
 function describeMethod(
   { title, engine, chosen, points: grid }: ExperimentOutline,
   points: readonly GridPointSummary[],
+  reuse: TrialReuse | undefined,
 ): string {
   const counts = points.map(({ trials, failed }) => trials + failed);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
@@ -139,7 +142,8 @@ function describeMethod(
     engine === 'simulation'
       ? 'in the simulation'
       : `on ${systems.some(Boolean) ? formatSystems(systems) : 'real processes'}`;
-  return `"${title}" ran ${count}${points.length > 1 ? ' per row' : ''} ${where}.`;
+  const size = `${count}${points.length > 1 ? ' per row' : ''} ${where}`;
+  return reuse ? `"${title}" has ${size}. ${describeReuse(reuse)}` : `"${title}" ran ${size}.`;
 }
 
 /** Returns each warning once, after the rows to which it applies. */

@@ -2,9 +2,15 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
-import { describeCorrections } from '../../experiments/model/result-changes.ts';
+import { describeCorrections, describeReuse } from '../../experiments/model/result-changes.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
-import { ANSWER_FILE, writeAnswer } from '../../experiments/what-if/answer-folder.ts';
+import {
+  ANSWER_FILE,
+  identifyInput,
+  isAnswerFolder,
+  readAnswer,
+  writeAnswer,
+} from '../../experiments/what-if/answer-folder.ts';
 import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
 import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
@@ -14,6 +20,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import { listProfileNames } from '../../scenarios/profile.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
+import { formatList } from '../../text/words.ts';
 import { createProgressReporter, runInterruptibly } from '../interruptible.ts';
 import {
   printWithHints,
@@ -49,6 +56,17 @@ interface WhatIfFlags extends InputFlags {
   json?: boolean;
 }
 
+const QUESTION_FLAGS = [
+  'incident',
+  'timers',
+  'option',
+  'nodes',
+  'profile',
+  'protocol',
+  'fix',
+  'system',
+  'trials',
+] as const;
 const TRIALS = { min: 2, max: 10_000 } as const;
 
 export function answerWhatIf(inputs: readonly string[], flags: WhatIfFlags): Promise<number> {
@@ -57,6 +75,9 @@ export function answerWhatIf(inputs: readonly string[], flags: WhatIfFlags): Pro
 
 /** Returns the exit code, which is 1 if the user interrupts. */
 async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<number> {
+  const [first, second] = inputs;
+  if (first === undefined) return showStoredAnswer(flags.out, flags);
+  if ((second ?? flags.out) === undefined && isAnswerFolder(first)) return showStoredAnswer(first, flags);
   const own = readChange(flags);
   if (flags.fix && (own ?? flags.incident) !== undefined)
     throw new UsageError('--fix tries the fix of a whole famous incident. Remove it, or the other flags.');
@@ -76,34 +97,53 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
     const protection = { inputs, force: flags.force };
     assertReplaceable({ ...protection, file: path.join(folder, ANSWER_FILE), earlier: EARLIER_ANSWER });
     const request = { model, change: flags.fix ? ('fix' as const) : own, system, trials };
+    const input = identifyInput(inputs, model);
     const saved = await runInterruptibly((signal) =>
-      computeWhatIf(request, { folder, protection, signal, progress: createProgressReporter() }),
+      computeWhatIf(request, { folder, protection, input, signal, progress: createProgressReporter() }),
     );
     if (saved === undefined) {
       printNotice(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);
       return 1;
     }
-    // A stored answer already has the notes.
+    const { reuse } = saved;
     const result = { ...saved.result, summary: [...new Set([...saved.result.summary, ...notes])] };
-    const warning = describeCorrections(result);
-    if (warning === undefined) {
-      if (system === undefined) save?.(saved);
-      writeAnswer(folder, result);
-    }
-    if (flags.json) printJson<'what-if'>(result);
+    if (system === undefined) save?.(saved);
+    writeAnswer(folder, result);
+    if (flags.json) printJson<'what-if'>({ ...result, ...(reuse && { reuse }) });
     else printWithHints(formatWhatIf(result, flags.details === true));
-    if (warning !== undefined) {
-      // The text of the answer has this warning already.
-      if (flags.json) printWarning(warning);
-      printNotice(
-        `These are the stored results in ${folder}. For a new run, choose another folder with --out.`,
-      );
-    } else if (flags.out !== undefined)
+    if (reuse !== undefined) printNotice(describeReuse(reuse));
+    if (flags.out !== undefined)
       printProgress(`Saved the experiment, its trials and the answer in ${folder}.`);
     return 0;
   } finally {
     scratch.remove();
   }
+}
+
+function showStoredAnswer(folder: string | undefined, flags: WhatIfFlags): number {
+  if (folder === undefined)
+    throw new UsageError(
+      'what-if needs an input: server logs, a trace, a scenario, or the folder of a stored answer.',
+    );
+  const question = QUESTION_FLAGS.find((name) => flags[name] !== undefined);
+  if (question !== undefined)
+    throw new UsageError(
+      `--${question} cannot change a stored answer. Remove it, or give the input and another folder with --out.`,
+    );
+  const stored = readAnswer(folder);
+  if (stored === undefined)
+    throw new UsageError(
+      `${folder} has no readable ${ANSWER_FILE}. To compute an answer, give the input too.`,
+    );
+  const { result, names } = stored;
+  if (flags.json) printJson<'what-if'>(result);
+  else printWithHints(formatWhatIf(result, flags.details === true));
+  const warning = describeCorrections(result);
+  // The text of the answer has this warning already.
+  if (flags.json && warning !== undefined) printWarning(warning);
+  const input = names ? formatList(names) : 'an input that the folder does not record';
+  printNotice(`This is the stored answer for ${input}. No trial ran.`);
+  return 0;
 }
 
 function reportFailure(error: unknown, { json }: WhatIfFlags): number {

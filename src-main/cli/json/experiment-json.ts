@@ -1,13 +1,24 @@
 /** The JSON output of the commands that run many trials. */
 import type { ClaimReport } from '../../experiments/model/claim.ts';
 import type { Plan } from '../../experiments/model/plan.ts';
-import type { MeasureStatistics, ResultChanges, StatedLimit } from '../../experiments/model/results.ts';
+import type {
+  MeasureStatistics,
+  ResultChanges,
+  StatedLimit,
+  TrialReuse,
+} from '../../experiments/model/results.ts';
+import type { WhatIfResult } from '../../experiments/model/what-if.ts';
 import type { SlurmSubmission } from '../../experiments/shards/slurm.ts';
 import type { SplitVoteCountResult } from '../../experiments/split-votes/count-splits.ts';
 import type { GridPointSummary } from '../../experiments/trials/summary.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 
-export interface ExperimentJson extends ResultChanges {
+interface ReuseJson {
+  /** Present if the command reused stored trials. */
+  readonly reuse?: TrialReuse;
+}
+
+export interface ExperimentJson extends ResultChanges, ReuseJson {
   /** The sentences about the first measure. */
   readonly conclusion: readonly string[];
   /** What [the simulation leaves out](editor.md#what-the-simulation-leaves-out), as far as the first measure depends on it. */
@@ -21,10 +32,10 @@ export interface ExperimentJson extends ResultChanges {
   readonly seed: number;
   /** The id of the first measure. */
   readonly measure: string;
-  /** The parameters of the reference configuration. Without `--against`, it is the first one, even if that has no median. Null if there is only one. */
+  /** The parameters of the reference configuration: that of `--against` if it has a median, or else the first that has one. Null if there is only one. */
   readonly comparedWith: GridPointSummary['labels'] | null;
-  /** One item per configuration. The `rows` field of an experiment file gives this list another name. */
-  readonly points?: readonly ConfigurationJson[];
+  /** One item per configuration. */
+  readonly points: readonly ConfigurationJson[];
   /** The path of the results file. */
   readonly results: string;
 }
@@ -46,7 +57,7 @@ export interface ConfigurationJson
   readonly [name: string]: unknown;
 }
 
-export interface ShardJson extends ResultChanges {
+export interface ShardJson extends ResultChanges, ReuseJson {
   readonly experiment: string;
   /** The index of this shard. */
   readonly shard: number;
@@ -72,11 +83,13 @@ export interface ShardGapsJson {
   readonly incomplete: readonly number[];
 }
 
-export interface ClaimsJson {
+export interface ClaimsJson extends ReuseJson {
   readonly claims: readonly ClaimReport[];
   /** The folder of the results. */
   readonly results: string;
 }
+
+export interface WhatIfJson extends WhatIfResult, ReuseJson {}
 
 export interface NoWhatIfJson {
   /** Why the incident cannot be modelled. The output then has no other fields than a null `baseline` and empty `changes`. */

@@ -5,7 +5,6 @@
 import type { FaultBenchResult } from '../../bench/faults.ts';
 import type { ThroughputResult } from '../../bench/throughput.ts';
 import type { TraceBenchResult } from '../../bench/traces.ts';
-import type { WhatIfResult } from '../../experiments/model/what-if.ts';
 import type { RecordedAttemptResult } from '../../exercises/recorded-attempt.ts';
 import type { TestResult } from '../../lab/programs/run-test.ts';
 import type { SqlResult } from '../../trace/model/queries/sql.ts';
@@ -29,7 +28,7 @@ export interface JsonOutputs {
   'scenarios NAME': run.ScenarioTextJson;
   diagnose: trace.DiagnosisJson;
   report: trace.ReportJson;
-  'what-if': WhatIfResult | experiment.NoWhatIfJson;
+  'what-if': experiment.WhatIfJson | experiment.NoWhatIfJson;
   check: trace.CheckJson;
   'check-history': trace.HistoryCheckJson;
   'trace info': trace.TraceInfoJson;

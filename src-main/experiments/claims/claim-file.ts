@@ -79,7 +79,7 @@ const claimMetricSchema = z
 export type MetricDefinition = z.infer<typeof claimMetricSchema>;
 
 const partFields = experimentFieldsSchema
-  .omit({ format: true, version: true, title: true, rows: true, published: true, closedForm: true })
+  .omit({ format: true, version: true, title: true, published: true, closedForm: true })
   .extend({ quantiles: experimentFieldsSchema.shape.quantiles.unwrap().default([50]) });
 
 const text = z.string().trim().min(1).max(2_000);

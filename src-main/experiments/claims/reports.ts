@@ -5,11 +5,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
+import { upgradeClaimReport } from '../migrate/upgrade-claim-report.ts';
 import type { ClaimReport, ClaimListItem } from '../model/claim.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
-import { findClaimChanges } from './claim-changes.ts';
+import { findClaimChanges } from './claim-results.ts';
 import { readBuiltInClaims, requiresRealProcesses, type ClaimFile } from './claim-file.ts';
 
 function fileIn(folder: string, id: string): string {
@@ -31,14 +32,8 @@ export function readClaimReport(folder: string, id: string): ClaimReport | undef
   if (!existsSync(file)) return undefined;
   try {
     // The file was written by `writeClaimReport`, so it is not validated.
-    const report = JSON.parse(readFileSync(file, 'utf8')) as ClaimReport;
-    return {
-      ...report,
-      traces: report.traces.map((trace) => path.join(folder, trace)),
-      // Upgrade older reports, which have no data on machine noise and call the CLI by its old name, `lab`.
-      measured: report.measured.map((figure) => ({ ...figure, noise: figure.noise ?? null })),
-      command: report.command.replace(/^lab (.*)/, (_, command: string) => formatCliCommand(command)),
-    };
+    const report = upgradeClaimReport(JSON.parse(readFileSync(file, 'utf8')) as ClaimReport);
+    return { ...report, traces: report.traces.map((trace) => path.join(folder, trace)) };
   } catch {
     return undefined;
   }

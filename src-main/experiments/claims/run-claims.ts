@@ -2,7 +2,6 @@
  * Tests claims (statements about Raft and Paxos) one at a time, by running each claim's experiments and
  * writing its report.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -11,14 +10,13 @@ import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport, RealSystemReport } from '../model/claim.ts';
 import { supportsEngine, switchExperimentEngine } from '../trials/experiment.ts';
 import { getResultsFilePath, createTimestampedFolderName } from '../trials/results-location.ts';
-import { hashExperimentInputs } from '../trials/fingerprint.ts';
+import { getCodeIdentity } from '../trials/code-identity.ts';
+import { hashExperimentInputs, hashJson } from '../trials/fingerprint.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { describeUnmet } from '../trials/rule-checks.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import type { ClaimFile, NamedClaimExperiment, RealSystemPlan } from './claim-file.ts';
 import { computeRealSystemMetrics } from './real-system.ts';
-import { findClaimChanges } from './claim-changes.ts';
-import { withEarlierWording } from './earlier-wording.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
 import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
 import type { ExperimentTrialResults } from './claim-metrics.ts';
@@ -164,23 +162,18 @@ const ASKED = 'asked.sha256';
 
 /**
  * Returns the output folder for testing these claims. To allow resuming, this is the newest folder under
- * `root` that holds an interrupted run of exactly the same claims. If there is none, creates a folder named
+ * `root` that holds an interrupted run of exactly the same claims and code. If there is none, creates a folder named
  * with a timestamp.
  */
 export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFile[]): string {
   const mark = hashClaims(claims);
-  const marks = [mark, hashClaims(claims.map(withEarlierWording))];
   const known = existsSync(root) ? readdirSync(root).sort().reverse() : [];
   const left = known
     .map((name) => path.join(root, name))
     .find((folder) => {
       const file = path.join(folder, ASKED);
-      const isSame = existsSync(file) && marks.includes(readFileSync(file, 'utf8'));
-      return (
-        isSame &&
-        claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined) &&
-        claims.every(({ claim }) => findClaimChanges(folder, claim.id).corrections === undefined)
-      );
+      const isSame = existsSync(file) && readFileSync(file, 'utf8') === mark;
+      return isSame && claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined);
     });
   if (left !== undefined) return left;
   const folder = path.join(root, createTimestampedFolderName(known));
@@ -190,17 +183,13 @@ export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFil
 }
 
 function hashClaims(claims: readonly ClaimFile[]): string {
-  const asked = createHash('sha256');
-  for (const { parts, real, claim, figures } of claims)
-    asked.update(
-      JSON.stringify([
-        claim,
-        figures,
-        [...parts, ...(real?.parts ?? [])].map(({ experiment }) => [
-          experiment.trials,
-          hashExperimentInputs(experiment),
-        ]),
-      ]),
-    );
-  return asked.digest('hex');
+  const asked = claims.map(({ parts, real, claim, figures }) => [
+    claim,
+    figures,
+    [...parts, ...(real?.parts ?? [])].map(({ experiment }) => [
+      experiment.trials,
+      hashExperimentInputs(experiment),
+    ]),
+  ]);
+  return hashJson([getCodeIdentity(), asked]);
 }

@@ -1,15 +1,10 @@
-/** Identifies what produced a trial's values, so that trials from before and after a correction are never mixed. */
-import { z } from 'zod';
-import { SCHEDULE_VERSION } from '../../simulation/schedule/schedule.ts';
 import type { MeasureId } from './definitions.ts';
 
-export type MeasureRevisions = Readonly<Partial<Record<MeasureId, number>>>;
-
 /**
- * The revision of each measure. A measure that is not listed has revision 1. Add 1 whenever the same run would get
- * another value. An entry in `corrections/known-corrections.ts` can then give the reason, and exempt unaffected trials.
+ * The revision of each measure's definition, which results store to say what their values mean. A measure that is not
+ * listed has revision 1. Add 1 whenever the same run would get another value.
  */
-const MEASURE_REVISIONS: MeasureRevisions = {
+export const MEASURE_REVISIONS: Readonly<Partial<Record<MeasureId, number>>> = {
   unavailable: 4,
   leaderless: 5,
   election: 5,
@@ -41,16 +36,3 @@ const MEASURE_REVISIONS: MeasureRevisions = {
   readLatency: 2,
   readLatencyP99: 2,
 };
-
-export const revisionsSchema = z.object({
-  /** The schedule version. It also applies to real processes, because it covers the behaviour of steps. */
-  schedule: z.int().min(1).max(1_000),
-  measures: z.record(z.string(), z.int().min(1).max(1_000)),
-});
-export type Revisions = z.infer<typeof revisionsSchema>;
-
-export const CURRENT_REVISIONS: Revisions = { schedule: SCHEDULE_VERSION, measures: MEASURE_REVISIONS };
-
-export function getMeasureRevision({ measures }: Revisions, measure: string): number {
-  return measures[measure] ?? 1;
-}

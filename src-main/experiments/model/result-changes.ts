@@ -1,6 +1,7 @@
 /** Describes what has changed since results were stored. The terminal, the window and figures share these texts. */
-import { formatList } from '../../text/words.ts';
-import type { ChangedFile, CorrectionReason, Corrections, ResultChanges } from './results.ts';
+import { formatInteger } from '../../text/amounts.ts';
+import { capitalize, formatList, pluralize } from '../../text/words.ts';
+import type { ChangedFile, ResultChanges, TrialReuse } from './results.ts';
 
 /** Says that these files have changed, as a clause. */
 export function formatChangedFiles(files: readonly ChangedFile[]): string {
@@ -18,47 +19,23 @@ export function describeChangedFiles({ changed }: ResultChanges): string | undef
   );
 }
 
-/** Lists each reason once, with all measures that it affects. Returns undefined if there is no reason. */
-export function combineCorrections(all: readonly CorrectionReason[]): Corrections | undefined {
-  if (all.length === 0) return undefined;
-  const listMeasures = (some: readonly CorrectionReason[]): string[] => [
-    ...new Set(some.flatMap(({ measures }) => measures)),
-  ];
-  const reasons = [...new Map(all.map(({ code, text }) => [code, text]))].map(([code, text]) => {
-    const same = all.filter((reason) => reason.code === code);
-    return { code, text, measures: same.some(affectsRun) ? [] : listMeasures(same) };
-  });
-  return {
-    measures: listMeasures(all),
-    ranWithoutBug: reasons.some(({ code }) => code === 'without-bug'),
-    reasons,
-  };
-}
-
-/** True if the trials themselves can run differently, which affects every measure. */
-export function affectsRun({ measures }: CorrectionReason): boolean {
-  return measures.length === 0;
-}
-
-/** Says what was corrected, as a clause. */
-export function formatCorrections({ reasons }: Pick<Corrections, 'reasons'>): string {
-  return reasons
-    .map((reason) =>
-      affectsRun(reason) ? reason.text : `for ${formatList(reason.measures)}, ${reason.text}`,
-    )
-    .join('; ');
-}
-
 /**
- * Returns the warning for results that a correction affects. Undefined if none does.
+ * Returns the warning for results that other code made, or undefined.
  *
  * @param shown The only measure to warn about. By default, all are named.
  */
 export function describeCorrections({ corrections }: ResultChanges, shown?: string): string | undefined {
-  const reasons = (corrections?.reasons ?? []).flatMap((reason) => {
-    if (shown === undefined || affectsRun(reason)) return [reason];
-    return reason.measures.includes(shown) ? [{ ...reason, measures: [shown] }] : [];
-  });
-  if (reasons.length === 0) return undefined;
-  return `Quorum Lab has been corrected since these trials ran, so their values may be wrong: ${formatCorrections({ reasons })}. Start a new run for correct values.`;
+  const reasons = corrections?.reasons
+    .filter(({ measures }) => shown === undefined || measures.length === 0 || measures.includes(shown))
+    .map(({ text }) => text);
+  return reasons && `${capitalize(reasons.join('; '))}. A new run may give other values.`;
+}
+
+/** Returns undefined if a command reused no trial. */
+export function countReuse(total: number, ran: number): TrialReuse | undefined {
+  return total > ran ? { reused: total - ran, ran } : undefined;
+}
+
+export function describeReuse({ reused, ran }: TrialReuse): string {
+  return `This command reused ${pluralize(reused, 'stored trial')} and ran ${formatInteger(ran)}.`;
 }

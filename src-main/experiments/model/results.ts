@@ -120,6 +120,8 @@ export interface ExperimentRunSummary {
    * results file cannot be read; see `error`.
    */
   readonly state: 'running' | 'interrupted' | 'complete' | 'refused';
+  /** Set if other code made the trials, so that the experiment cannot be resumed. */
+  readonly isFromOtherCode?: true;
   readonly done: number;
   /** The total number of trials, or null if trials continue until the results are precise enough. */
   readonly wanted: number | null;
@@ -323,31 +325,39 @@ export interface ChangedFile {
   readonly name: string;
 }
 
-/** One error of an earlier version. */
+/** One difference between the code that made stored trials and this Quorum Lab. */
 export interface CorrectionReason {
-  readonly code: string;
-  /** What could go wrong in the stored trials, as a clause. */
+  readonly code: 'other-version' | 'without-bug' | 'other-definition';
+  /** The difference, as a clause. */
   readonly text: string;
-  /** The ids of the measures that it affects. Empty if it changes how trials run, which affects all measures. */
+  /** The ids of the measures that it affects. Empty if it can affect all measures. */
   readonly measures: readonly string[];
 }
 
-/** The errors of an earlier version that affect stored trials. */
+/** How the code that made stored trials differs from this Quorum Lab. */
 export interface Corrections {
-  /** The ids of the measures whose definitions have been corrected. */
+  /** The ids of the measures whose definitions have changed. */
   readonly measures: readonly string[];
   /** True if the trials ran without the planted bug of their scenario. */
   readonly ranWithoutBug: boolean;
-  /** One item for each correction that can affect the stored trials. */
+  /** The first is always `other-version`. */
   readonly reasons: readonly CorrectionReason[];
 }
 
 /** What has changed since results were stored. A field is absent if it has nothing to report. */
 export interface ResultChanges {
-  /** The built-in files that have changed since stored trials ran. */
+  /** The built-in files that have changed since stored trials ran. Absent if `corrections` is present. */
   readonly changed?: readonly ChangedFile[];
-  /** Present if a [correction](install.md#results-after-an-upgrade) can affect stored trials. */
+  /** Present if [other code](experiments.md#results-from-other-code) made the trials. */
   readonly corrections?: Corrections;
+}
+
+/** Where the trials of a command came from. */
+export interface TrialReuse {
+  /** The number of trials that were already stored. */
+  readonly reused: number;
+  /** The number of trials that the command ran. */
+  readonly ran: number;
 }
 
 /** Something that the simulation leaves out, and that a result depends on. */

@@ -43,8 +43,8 @@ export interface WhatIfChange extends WhatIfRow {
   readonly verdict: WhatIfVerdict;
   /** Such as `Helps` or `No difference`. */
   readonly verdictText: string;
-  /** What the median does not show, such as `Prevents the election`. A stored answer may lack it. */
-  readonly effects?: readonly string[] | undefined;
+  /** What the median does not show, such as `Prevents the election`. */
+  readonly effects: readonly string[];
   /** What the change costs. Null unless it helps. */
   readonly price: string | null;
   /** Sentences that qualify the verdict, such as what was assumed, or why the change is not recommended. */
@@ -100,11 +100,11 @@ export interface WhatIfResult {
   /** Sentences about what the model does, what it assumes and how accurate it is. */
   readonly assumptions: readonly string[];
   readonly settings: WhatIfSettings;
-  /** What server logs show of the model's inputs. Null for a run or a scenario. A stored answer may lack it. */
-  readonly inputs?: ModelInputs | null | undefined;
+  /** What server logs show of the model's inputs. Null for a run or a scenario. */
+  readonly inputs: ModelInputs | null;
   /** Present if the lab needs the user's timers, or was given them. */
   readonly timers?: { readonly form: 'durations' | 'multiplier'; readonly given: string | null } | undefined;
-  /** Set for a saved answer that a later correction of the lab can affect. */
+  /** Set for a saved answer that [other code](experiments.md#results-from-other-code) computed. */
   readonly corrections?: Corrections;
   /** The names that the sentences use for the nodes. */
   readonly members: readonly string[];

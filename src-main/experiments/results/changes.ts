@@ -12,18 +12,17 @@ import { areEquivalentScenarios } from '../trials/scenario-texts.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 
 /** @param experiment The name of a built-in experiment that the caller knows to have changed. */
-export function findChanges(
-  saved: ExperimentResultsDatabase,
-  experiment: string | undefined = findChangedExperiment(saved),
-): ResultChanges {
+export function findChanges(saved: ExperimentResultsDatabase, experiment?: string): ResultChanges {
+  const { corrections } = saved;
+  if (corrections !== undefined) return { corrections };
   const { fields } = saved;
-  const corrections = saved.findCorrections();
-  const changed: ChangedFile[] = listChangedProfiles(saved.scenarios, saved.asked?.profiles);
+  const changed: ChangedFile[] = listChangedProfiles(saved.asked.profiles);
   const scenario = getBuiltInScenarioName(fields);
   if (scenario !== undefined && !hasStoredScenarios(saved, fields, ''))
     changed.push({ kind: 'scenario', name: scenario });
-  if (experiment !== undefined) changed.push({ kind: 'experiment', name: experiment });
-  return { ...(changed.length > 0 && { changed }), ...(corrections && { corrections }) };
+  const name = experiment ?? findChangedExperiment(saved);
+  if (name !== undefined) changed.push({ kind: 'experiment', name });
+  return changed.length > 0 ? { changed } : {};
 }
 
 /**
@@ -54,7 +53,7 @@ export function isStoredExperiment(saved: ExperimentResultsDatabase, fields: Exp
 }
 
 function findChangedExperiment(saved: ExperimentResultsDatabase): string | undefined {
-  const name = saved.asked?.builtIn ?? undefined;
+  const name = saved.asked.builtIn ?? undefined;
   if (name === undefined || !listBuiltInExperiments().includes(name)) return name;
   const { value } = readYamlFile(getBuiltInExperimentPath(name), experimentFieldsSchema);
   return isStoredExperiment(saved, value) ? undefined : name;

@@ -1,42 +1,38 @@
 /** Simulates a stored trial again, to record the trace that was not kept. */
 import { isDeepStrictEqual } from 'node:util';
-import { SCHEDULE_VERSION } from '../../simulation/schedule/schedule.ts';
 import { formatList } from '../../text/words.ts';
+import { formatChangedFiles } from '../model/result-changes.ts';
 import type { Experiment } from '../trials/experiment.ts';
+import { listChangedProfiles } from '../trials/fingerprint.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
-import { loadExperimentForReplay } from './stored-experiment.ts';
+import { findRecordedExperiment } from './stored-experiment.ts';
 
 export interface TrialReplay {
   readonly experiment: Experiment;
   readonly trial: TrialResult;
-  /** The measures that no correction affects. The replay must give their stored values. */
-  readonly unchanged: readonly string[];
 }
 
-/** Throws a user-facing error if another version of the simulation ran the trial, or its conditions are unknown. */
+/** Throws a user-facing error if other code ran the trial, or if its profile has changed. */
 export function planReplay(saved: ExperimentResultsDatabase, trial: TrialResult): TrialReplay {
-  if (saved.revisions.schedule !== SCHEDULE_VERSION)
-    throw new Error(
-      'This trial cannot be replayed, because another version of the simulation ran it. Run the experiment again.',
-    );
-  const experiment = loadExperimentForReplay(saved);
-  const corrected = saved.findCorrections()?.measures ?? [];
-  const unchanged = experiment.measures.filter((id) => id in trial.readings && !corrected.includes(id));
-  return { experiment, trial, unchanged };
+  if (saved.corrections !== undefined)
+    throw createReplayError('another version of Quorum Lab, or an edited one, ran it');
+  const experiment = findRecordedExperiment(saved);
+  if (experiment === undefined)
+    throw createReplayError(`${formatChangedFiles(listChangedProfiles(saved.asked.profiles))} since it ran`);
+  return { experiment, trial };
 }
 
 /** Records the trial in `file`. Throws a user-facing error if the replay is not the run that was measured. */
-export async function replayTrial(
-  { experiment, trial, unchanged }: TrialReplay,
-  file: string,
-): Promise<void> {
+export async function replayTrial({ experiment, trial }: TrialReplay, file: string): Promise<void> {
   const { point, number } = trial;
   const { readings } = await recordSimulatedTrial(experiment, { point, number }, file);
-  const different = unchanged.filter((id) => !isDeepStrictEqual(readings[id], trial.readings[id]));
+  const different = experiment.measures.filter((id) => !isDeepStrictEqual(readings[id], trial.readings[id]));
   if (different.length > 0)
-    throw new Error(
-      `This trial cannot be replayed, because the simulation no longer gives its value of ${formatList(different)}. Run the experiment again.`,
-    );
+    throw createReplayError(`the simulation no longer gives its value of ${formatList(different)}`);
+}
+
+function createReplayError(reason: string): Error {
+  return new Error(`This trial cannot be replayed, because ${reason}. Run the experiment again.`);
 }

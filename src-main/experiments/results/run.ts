@@ -94,9 +94,7 @@ async function planResume(root: string, id: ResultsId): Promise<Planned> {
   const folder = getResultsFolder(root, id);
   const saved = new ExperimentResultsDatabase(getResultsFilePath(folder));
   try {
-    const stored = loadStoredExperiment(saved);
-    const measures = saved.asked?.measures ?? stored.measures;
-    const { experiment } = await prepareExperiment({ ...stored, ...saved.asked, measures });
+    const { experiment } = await prepareExperiment({ ...loadStoredExperiment(saved), ...saved.asked });
     return { experiment, text: saved.head.text, folder };
   } finally {
     saved.close();

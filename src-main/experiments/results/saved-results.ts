@@ -6,25 +6,22 @@ import { readYaml } from '../../scenarios/yaml-file.ts';
 import { openOrCopy } from '../../trace/reader/connection.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
-import type { Revisions } from '../measures/revisions.ts';
 import { formatSystems, TRIALS_MAX } from '../model/results.ts';
 import type { Corrections, GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
-import { readCorrections } from '../corrections/corrections.ts';
 import { experimentFieldsSchema, type ExperimentFields } from '../trials/experiment-fields.ts';
 import {
   experimentRunSettingsSchema,
-  assertResultsDatabase,
+  prepareToReadResults,
   type ExperimentRunSettings,
 } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import {
-  parseLabVersion,
+  readCorrections,
   readPointSystems,
   readScenarioTexts,
   readTrials,
 } from '../trials/results-tables.ts';
 import type { ParameterLabel } from '../trials/parameters.ts';
-import { readRevisions } from '../corrections/stored-revisions.ts';
 import type { TrialResult } from '../trials/trial.ts';
 
 const headSchema = z.object({
@@ -38,7 +35,7 @@ const headSchema = z.object({
   fingerprint: z.string(),
   pid: z.number().nullable(),
   token: z.string().nullable(),
-  asked: z.string().nullish(),
+  asked: z.string(),
 });
 const labelsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
@@ -51,8 +48,10 @@ const TRIALS_LISTED_MAX = 20_000;
 export class ExperimentResultsDatabase {
   readonly file: string;
   readonly head: z.infer<typeof headSchema>;
-  /** The settings of the most recent run. Undefined in older files. */
-  readonly asked: ExperimentRunSettings | undefined;
+  /** The settings of the most recent run. */
+  readonly asked: ExperimentRunSettings;
+  /** Undefined unless other code made the trials. */
+  readonly corrections: Corrections | undefined;
   readonly #database: SqliteDatabase;
   readonly #copy: { remove(): void } | undefined;
   #fields: ExperimentFields | undefined;
@@ -65,11 +64,10 @@ export class ExperimentResultsDatabase {
     this.#database = database;
     this.#copy = temporary;
     try {
-      assertResultsDatabase(this.#database);
+      prepareToReadResults(this.#database);
       this.head = headSchema.parse(this.#database.prepare('SELECT * FROM experiment').get());
-      const { asked } = this.head;
-      this.asked =
-        typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined;
+      this.asked = experimentRunSettingsSchema.parse(JSON.parse(this.head.asked));
+      this.corrections = readCorrections(this.#database);
     } catch (error) {
       this.close();
       throw error;
@@ -84,16 +82,7 @@ export class ExperimentResultsDatabase {
 
   /** The version of Quorum Lab that ran the first trials. */
   get version(): string {
-    return parseLabVersion(this.head.versions);
-  }
-
-  get revisions(): Revisions {
-    return readRevisions(this.#database);
-  }
-
-  /** Returns the corrections that can affect the trials, up to today's revisions or the given ones. */
-  findCorrections(target?: Revisions): Corrections | undefined {
-    return readCorrections(this.#database, target);
+    return z.record(z.string(), z.string()).parse(JSON.parse(this.head.versions))['quorum-lab'] ?? 'unknown';
   }
 
   /** The parameters of every grid point, in order. */
@@ -137,10 +126,9 @@ export class ExperimentResultsDatabase {
     const { title, engine, started_at: startedAt, finished_at: finishedAt, pid, token } = this.head;
     const done = this.#database.prepare('SELECT count(*) FROM trial').pluck().get() as number;
     const state = finishedAt !== null ? 'complete' : isRecorderAlive(pid, token) ? 'running' : 'interrupted';
-    const { trials, chosen } = this.asked ?? {};
-    const wanted =
-      state === 'complete' ? done : typeof trials === 'number' ? trials * (chosen?.length ?? 0) : null;
-    const systems = this.systems.filter((_, at) => chosen?.includes(at) ?? true);
+    const { trials, chosen } = this.asked;
+    const wanted = state === 'complete' ? done : typeof trials === 'number' ? trials * chosen.length : null;
+    const systems = this.systems.filter((_, at) => chosen.includes(at));
     return {
       id,
       title,
@@ -148,6 +136,7 @@ export class ExperimentResultsDatabase {
       ...(systems.some((system) => system !== undefined) && { systems: formatSystems(systems) }),
       startedAt,
       state,
+      ...(this.corrections && { isFromOtherCode: true }),
       done,
       wanted,
       bytes: statSync(this.file).size,
@@ -192,21 +181,24 @@ export class ExperimentResultsDatabase {
   }
 }
 
-/** Passes the results in a folder to `read`. Returns undefined if they cannot be opened, or a lab is still writing them. */
-export function withStoredResults<Value>(
-  folder: string,
-  read: (saved: ExperimentResultsDatabase) => Value | undefined,
-): Value | undefined {
-  let saved: ExperimentResultsDatabase;
+/** Returns undefined if the folder has no readable results. The caller reports why it could not use the folder. */
+export function tryOpenResults(folder: string): ExperimentResultsDatabase | undefined {
   try {
-    saved = new ExperimentResultsDatabase(getResultsFilePath(folder));
+    return new ExperimentResultsDatabase(getResultsFilePath(folder));
   } catch {
-    // The caller reports why it could not use the folder.
     return undefined;
   }
+}
+
+/** Like {@link tryOpenResults}, but passes the results to `read`, and closes them. */
+export function withStoredResults<Value>(
+  folder: string,
+  read: (saved: ExperimentResultsDatabase) => Value,
+): Value | undefined {
+  const saved = tryOpenResults(folder);
   try {
-    return saved.summary('').state === 'running' ? undefined : read(saved);
+    return saved && read(saved);
   } finally {
-    saved.close();
+    saved?.close();
   }
 }

@@ -1,8 +1,7 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
 import { readStoredScenario } from '../../scenarios/scenario.ts';
-import { formatChangedFiles } from '../model/result-changes.ts';
 import { switchExperimentEngine, type Experiment } from '../trials/experiment.ts';
-import { hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
+import { hashExperimentInputs } from '../trials/fingerprint.ts';
 import { getGridPointSetup, type ExperimentGridPoint } from '../trials/grid-points.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
@@ -27,24 +26,10 @@ export function loadStoredExperiment(saved: ExperimentResultsDatabase): Experime
   return switchExperimentEngine({ ...outline, points }, outline.engine);
 }
 
-/**
- * Like {@link loadStoredExperiment}, but only with the options that the saved trials ran with, so that a trial can be
- * simulated again. Throws a user-facing error if a profile has changed these options since.
- */
-export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Experiment {
-  const changed = listChangedProfiles(saved.scenarios, saved.asked?.profiles);
-  const recorded = changed.length === 0 ? loadStoredExperiment(saved) : findRecordedExperiment(saved);
-  if (recorded !== undefined) return recorded;
-  throw new Error(
-    `This trial cannot be replayed, because ${formatChangedFiles(changed)} since it ran. Run the experiment again.`,
-  );
-}
-
 /** Returns the stored experiment, or undefined if today's profiles give other options than its trials ran with. */
 export function findRecordedExperiment(saved: ExperimentResultsDatabase): Experiment | undefined {
   try {
-    const stored = loadStoredExperiment(saved);
-    const current = { ...stored, measures: saved.asked?.measures ?? stored.measures };
+    const current = { ...loadStoredExperiment(saved), measures: saved.asked.measures };
     return hashExperimentInputs(current) === saved.head.fingerprint ? current : undefined;
   } catch (error) {
     // A stored scenario is invalid if its profile was removed, or now conflicts with its options.

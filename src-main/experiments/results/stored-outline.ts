@@ -7,9 +7,8 @@ import type { ExperimentResultsDatabase } from './saved-results.ts';
 
 /** Returns the outline with the settings of the most recent run. */
 export function readStoredOutline(saved: ExperimentResultsDatabase): ExperimentOutline {
-  const written = buildOutline(saved, saved.fields);
-  const { trials, chosen, quantiles, measures = written.measures } = saved.asked ?? written;
-  return { ...written, trials, chosen, quantiles, measures };
+  const { trials, chosen, quantiles, measures } = saved.asked;
+  return { ...buildOutline(saved, saved.fields), trials, chosen, quantiles, measures };
 }
 
 /** Returns the stored grid points, engine and seed, with the other settings of an experiment file. */

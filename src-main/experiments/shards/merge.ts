@@ -1,17 +1,13 @@
 /** Joins the shards of an experiment into the results that a run in one piece gives. */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import { getAppVersion } from '../../runtime/version.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import { removeTrace } from '../../trace/side-files.ts';
-import { CURRENT_REVISIONS, type Revisions } from '../measures/revisions.ts';
-import { formatCorrections } from '../model/result-changes.ts';
 import { ExperimentResultsDatabase } from '../results/saved-results.ts';
 import { findRecordedExperiment } from '../results/stored-experiment.ts';
 import { readStoredOutline } from '../results/stored-outline.ts';
-import { getMaxTrialCount, type Experiment, type ExperimentOutline } from '../trials/experiment.ts';
-import { ResultsFile, ResultsFileError, type ExperimentRunSettings } from '../trials/results-file.ts';
+import { getMaxTrialCount, type ExperimentOutline } from '../trials/experiment.ts';
+import { ResultsFile, ResultsFileError } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import {
   countRequiredTrials,
@@ -31,7 +27,6 @@ import {
 type MergeOptions = ExperimentRunOptions<ExperimentOutline>;
 
 interface StoredShard extends StoredResults {
-  readonly asked: ExperimentRunSettings;
   readonly shard: Shard;
 }
 
@@ -62,10 +57,9 @@ export function findShards(folders: readonly string[]): ShardSet {
   for (const folder of new Set(folders)) {
     const stored = readStoredResults(folder);
     if (stored === undefined) empty.push(folder);
-    else if (stored.asked?.shard !== undefined)
-      found.push({ ...stored, asked: stored.asked, shard: stored.asked.shard });
+    else if (stored.asked.shard !== undefined) found.push({ ...stored, shard: stored.asked.shard });
     // A pattern such as `study/*` also matches the output of an earlier merge.
-    else if (stored.asked?.mergedShards === undefined)
+    else if (stored.asked.mergedShards === undefined)
       throw new ResultsFileError(`${folder} was not written with --shard. Leave it out.`);
   }
   const [first, ...others] = found.sort((one, other) => one.shard.index - other.shard.index);
@@ -73,8 +67,12 @@ export function findShards(folders: readonly string[]): ShardSet {
     throw new ResultsFileError(
       `There is no shard in ${folders.join(', ')}. Give the folders that --shard I/N --out wrote to.`,
     );
+  const outdated = found.find(({ isFromOtherCode }) => isFromOtherCode);
+  if (outdated !== undefined)
+    throw new ResultsFileError(
+      `${outdated.folder} cannot be merged, because another version of Quorum Lab, or an edited one, ran its trials. Merge the shards with the version that ran them, or run ${formatShard(outdated.shard)} again in a new folder.`,
+    );
   for (const other of others) assertSameStudy(other, first);
-  assertSameCorrections(found);
   for (const [at, other] of others.entries())
     if (found[at]?.shard.index === other.shard.index)
       throw new ResultsFileError(
@@ -99,30 +97,8 @@ function assertSameStudy(one: StoredShard, first: StoredShard): void {
       : `another number of shards (${one.shard.count}, not ${first.shard.count})`);
   if (difference !== undefined)
     throw new ResultsFileError(
-      `${one.folder} cannot be merged with ${first.folder}: it has ${difference}. Run all shards with the same version, experiment and options.`,
+      `${one.folder} cannot be merged with ${first.folder}: it has ${difference}. Run all shards with the same experiment and options.`,
     );
-}
-
-/** Shards of different versions can be merged if no correction between those versions affects the older ones. */
-function assertSameCorrections(shards: readonly StoredShard[]): void {
-  const target = findNewestRevisions(shards);
-  const isNewest = ({ revisions }: StoredShard): boolean => isDeepStrictEqual(revisions, target);
-  const newer = shards.find(isNewest);
-  for (const older of shards.filter((shard) => !isNewest(shard))) {
-    const corrections = readShard(older, (saved) => saved.findCorrections(target));
-    if (newer !== undefined && corrections !== undefined)
-      throw new ResultsFileError(
-        `${older.folder} cannot be merged with ${newer.folder}, because Quorum Lab was corrected after its trials ran: ${formatCorrections(corrections)}. Run ${formatShard(older.shard)} again in a new folder.`,
-      );
-  }
-}
-
-/** No number decreases from one version to the next, so the newest revisions have the largest sum. */
-function findNewestRevisions(shards: readonly StoredShard[]): Revisions {
-  const sum = ({ schedule, measures }: Revisions): number =>
-    Object.values(measures).reduce((total, revision) => total + revision, schedule);
-  const all = shards.flatMap(({ revisions }) => revisions ?? []);
-  return all.sort((one, other) => sum(other) - sum(one))[0] ?? CURRENT_REVISIONS;
 }
 
 /**
@@ -134,18 +110,15 @@ export function openMergedResults(
   folder: string,
 ): { readonly experiment: ExperimentOutline; readonly results: ResultsFile } {
   const [first] = shards;
-  const { version, fingerprint, asked, shard } = first;
+  const { fingerprint, asked, shard } = first;
   const [experiment, text] = readShard(
     first,
     (saved) => [readStoredOutline(saved), saved.head.text] as const,
   );
-  const { versions, machine } = describeEnvironment();
   const results = ResultsFile.openForMerge(getResultsFilePath(folder), experiment, {
     text,
-    versions: { ...versions, 'quorum-lab': version },
-    machine,
+    ...describeEnvironment(),
     fingerprint,
-    revisions: findNewestRevisions(shards),
     profiles: asked.profiles,
     builtIn: asked.builtIn,
     mergedShards: shard.count,
@@ -163,7 +136,9 @@ export async function mergeShards({ shards }: ShardSet, run: MergeOptions): Prom
   const counts = experiment.points.map((_, point) =>
     experiment.chosen.includes(point) ? mergeGridPoint(shards, run, point) : 0,
   );
-  const replayable = findReplayableExperiment(shards);
+  // Traces can be recorded only if the profiles still have the options that the trials ran with.
+  const replayable =
+    experiment.engine === 'simulation' ? readShard(shards[0], findRecordedExperiment) : undefined;
   if (replayable === undefined) removeUnselectedTraces(run, counts);
   else await keepTraces({ ...run, experiment: replayable }, counts);
   if (signal?.aborted === true) return false;
@@ -172,13 +147,6 @@ export async function mergeShards({ shards }: ShardSet, run: MergeOptions): Prom
       for (const trial of results.read(point, count)) copyTrace(shards, run, trial);
   results.finish(counts);
   return true;
-}
-
-/** Returns undefined unless this installation can simulate the trials again as they ran, to record their traces. */
-function findReplayableExperiment(shards: ShardSet['shards']): Experiment | undefined {
-  const [first] = shards;
-  if (first.engine !== 'simulation' || first.version !== getAppVersion()) return undefined;
-  return shards.some(({ corrections }) => corrections) ? undefined : readShard(first, findRecordedExperiment);
 }
 
 /** Adds the trials of one grid point, up to where the stop rule ends them, and returns their number. */

@@ -2,11 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { getAppVersion } from '../../runtime/version.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs } from '../trials/fingerprint.ts';
-import { assertNoCorrections, ResultsFileError } from '../trials/results-file.ts';
+import { createOtherCodeError, ResultsFileError } from '../trials/results-file.ts';
 import { describeStudyDifference, isFinishedWith, readStoredResults } from './stored-shard.ts';
 import { createSubmission, hashBriefly, type Submission } from './submission.ts';
 
@@ -75,9 +74,6 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
   const submitted = all.filter((index) => !queued.includes(index) && !complete.includes(index));
   const isMerged = isDone(plan, folder, undefined) && jobs.length === 0;
   if (isMerged) return { complete: all, queued: [], submitted: [], arrayJob: null, mergeJob: null };
-  // The merge would refuse to join outdated shards with the new ones.
-  if (submitted.length > 0)
-    for (const one of all.map(getShardFolder)) assertNoCorrections(one, readStoredResults(one)?.corrections);
 
   const logs = path.join(folder, 'logs').replaceAll('%', '%%');
   const common = [`--comment=${study}`, '--nodes=1', '--ntasks=1', '--open-mode=append'];
@@ -118,9 +114,10 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
 function isDone({ experiment, shards }: SlurmPlan, folder: string, index: number | undefined): boolean {
   const stored = readStoredResults(folder);
   if (stored === undefined) return false;
+  if (stored.isFromOtherCode) throw createOtherCodeError(folder);
   const { asked } = stored;
-  const study = { ...experiment, fingerprint: hashExperimentInputs(experiment), version: getAppVersion() };
-  const isSamePart = asked?.shard?.index === index && (asked?.shard?.count ?? asked?.mergedShards) === shards;
+  const study = { ...experiment, fingerprint: hashExperimentInputs(experiment) };
+  const isSamePart = asked.shard?.index === index && (asked.shard?.count ?? asked.mergedShards) === shards;
   const difference =
     describeStudyDifference(stored, study) ?? (isSamePart ? undefined : 'another number of shards');
   if (difference !== undefined)

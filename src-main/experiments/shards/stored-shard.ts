@@ -4,28 +4,23 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
-import type { Revisions } from '../measures/revisions.ts';
-import type { Corrections } from '../model/results.ts';
-import { readCorrections } from '../corrections/corrections.ts';
 import {
-  assertResultsDatabase,
   experimentRunSettingsSchema,
   isEmptyDatabase,
+  prepareToReadResults,
   ResultsFileError,
   type ExperimentRunSettings,
 } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
-import { parseLabVersion } from '../trials/results-tables.ts';
-import { readRevisions } from '../corrections/stored-revisions.ts';
+import { readCorrections } from '../trials/results-tables.ts';
 
 const rowSchema = z.object({
   title: z.string(),
   engine: z.string(),
   seed: z.number(),
   fingerprint: z.string(),
-  versions: z.string(),
   finished_at: z.string().nullable(),
-  asked: z.string().nullish(),
+  asked: z.string(),
 });
 
 /** What all shards of one study have in common. */
@@ -34,18 +29,13 @@ interface StudyIdentity {
   readonly engine: string;
   readonly seed: number;
   readonly fingerprint: string;
-  /** The version of Quorum Lab. */
-  readonly version: string;
 }
 
 export interface StoredResults extends StudyIdentity {
   readonly folder: string;
   readonly isFinished: boolean;
-  /** What produced its trials. Undefined if it has none. */
-  readonly revisions: Revisions | undefined;
-  readonly corrections: Corrections | undefined;
-  /** Undefined in older files. */
-  readonly asked: ExperimentRunSettings | undefined;
+  readonly isFromOtherCode: boolean;
+  readonly asked: ExperimentRunSettings;
 }
 
 /**
@@ -59,21 +49,18 @@ export function readStoredResults(folder: string): StoredResults | undefined {
     const database = openDatabase(file, { readonly: true });
     try {
       if (isEmptyDatabase(database)) return undefined;
-      assertResultsDatabase(database);
+      prepareToReadResults(database);
       const row = rowSchema.parse(database.prepare('SELECT * FROM experiment').get());
       const { title, engine, seed, fingerprint, asked } = row;
-      const hasTrials = database.prepare('SELECT 1 FROM trial').get() !== undefined;
       return {
         folder,
         title,
         engine,
         seed,
         fingerprint,
-        version: parseLabVersion(row.versions),
         isFinished: row.finished_at !== null,
-        revisions: hasTrials ? readRevisions(database) : undefined,
-        corrections: readCorrections(database),
-        asked: typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined,
+        isFromOtherCode: readCorrections(database) !== undefined,
+        asked: experimentRunSettingsSchema.parse(JSON.parse(asked)),
       };
     } finally {
       database.close();
@@ -89,8 +76,6 @@ export function readStoredResults(folder: string): StoredResults | undefined {
 
 /** Describes how the first study differs from the second, or returns undefined if they are the same. */
 export function describeStudyDifference(one: StudyIdentity, other: StudyIdentity): string | undefined {
-  if (one.version !== other.version)
-    return `another version of Quorum Lab (${one.version}, not ${other.version})`;
   if (one.title !== other.title) return `another experiment ("${one.title}", not "${other.title}")`;
   if (one.engine !== other.engine) return `another engine (${one.engine}, not ${other.engine})`;
   if (one.seed !== other.seed) return `another seed (${one.seed}, not ${other.seed})`;
@@ -106,7 +91,7 @@ type StudySettings = Pick<ExperimentRunSettings, 'trials' | 'quantiles'> & {
 
 /** True if the results are complete, and were last run with these settings. */
 export function isFinishedWith({ isFinished, asked }: StoredResults, settings: StudySettings): boolean {
-  return isFinished && asked !== undefined && describeSettingsDifference(asked, settings) === undefined;
+  return isFinished && describeSettingsDifference(asked, settings) === undefined;
 }
 
 /** Describes how the first settings differ from the second, or returns undefined if they are the same. */

@@ -1,7 +1,7 @@
 /** What a scheduler's job knows about the command that submitted it. */
 import { z } from 'zod';
-import { getAppVersion } from '../../runtime/version.ts';
 import { FileError } from '../../scenarios/text-file.ts';
+import { getCodeIdentity } from '../trials/code-identity.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs, hashJson } from '../trials/fingerprint.ts';
 import { experimentRunSettingsSchema } from '../trials/results-file.ts';
@@ -46,7 +46,14 @@ export function parseSubmission(text: string): Submission {
 /** Returns a short hash of everything that the jobs of one study must agree on. */
 export function hashStudy(experiment: Experiment, shards: number): string {
   const { trials, chosen, quantiles } = experiment;
-  return hashBriefly([getAppVersion(), hashExperimentInputs(experiment), trials, chosen, quantiles, shards]);
+  return hashBriefly([
+    getCodeIdentity(),
+    hashExperimentInputs(experiment),
+    trials,
+    chosen,
+    quantiles,
+    shards,
+  ]);
 }
 
 /**

@@ -129,11 +129,6 @@ export const experimentFieldsSchema = z.strictObject({
    * it skips the parameter combinations that use one of these values.
    */
   onlySimulated: z.record(z.string(), z.array(label)).default({}),
-  /** The key under which the JSON output lists the results of the parameter combinations. */
-  rows: z
-    .string()
-    .regex(/^[a-z][A-Za-z]*$/, 'expected a name made of letters, such as "ranges"')
-    .default('points'),
   /**
    * Compares the primary measure with curves from a published paper. `curves` names the set of curves. `by`
    * names the grid parameter whose value selects a curve from that set.

@@ -5,10 +5,11 @@ import path from 'node:path';
 import { z } from 'zod';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
-import { CURRENT_REVISIONS, type Revisions } from '../measures/revisions.ts';
-import { formatChangedFiles, formatCorrections } from '../model/result-changes.ts';
-import { formatSystems, type Corrections } from '../model/results.ts';
-import { readCorrections } from '../corrections/corrections.ts';
+import { MEASURE_REVISIONS } from '../measures/revisions.ts';
+import { upgradeResults } from '../migrate/upgrade-results.ts';
+import { formatChangedFiles } from '../model/result-changes.ts';
+import { formatSystems } from '../model/results.ts';
+import { getCodeIdentity } from './code-identity.ts';
 import { findBuiltInExperiment, type Experiment, type ExperimentOutline } from './experiment.ts';
 import {
   hasEquivalentScenarios,
@@ -18,8 +19,8 @@ import {
   listChangedProfiles,
 } from './fingerprint.ts';
 import {
-  hasColumn,
   ORIGIN_TABLE,
+  readCorrections,
   readPointSystems,
   readScenarioTexts,
   readTrials,
@@ -31,8 +32,7 @@ import type { TrialKey, TrialResult } from './trial.ts';
 
 /** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
 const APPLICATION_ID = 0x514c6578;
-/** Version 2 adds `experiment.revisions`. Earlier releases would ignore it and mix trials, so they must reject the file. */
-const VERSION = 2;
+const VERSION = 3;
 
 /**
  * The settings needed to resume an experiment: the number of trials per grid point, the indexes of the
@@ -45,18 +45,19 @@ export const experimentRunSettingsSchema = z.object({
   ]),
   chosen: z.array(z.number()),
   quantiles: z.array(z.number()),
-  /** Absent in older files, which have all measures of the experiment file. */
-  measures: z.array(z.string()).optional(),
+  measures: z.array(z.string()),
   /** Set if the file contains only one shard. */
   shard: z.object({ index: z.int().min(1), count: z.int().min(1).max(SHARDS_MAX) }).optional(),
   /** For a shard: the name of the experiment on the command line, which the merge reports. */
   name: z.string().optional(),
   /** The number of shards, if the file was written by merging them. */
   mergedShards: z.number().optional(),
-  /** A hash of each profile's options, by its name. Absent in older files. */
-  profiles: z.record(z.string(), z.string()).optional(),
-  /** The name of the built-in experiment, or null for any other. Absent in older files. */
-  builtIn: z.string().nullish(),
+  /** A hash of each profile's options, by its name. */
+  profiles: z.record(z.string(), z.string()),
+  /** The name of the built-in experiment, or null for any other. */
+  builtIn: z.string().nullable(),
+  /** For What if: the names of the input files, and a hash of the model that the lab made of them. */
+  input: z.object({ names: z.array(z.string()), hash: z.string() }).optional(),
 });
 export type ExperimentRunSettings = z.infer<typeof experimentRunSettingsSchema>;
 
@@ -74,13 +75,12 @@ interface ResultsMetadata {
   readonly shard?: Shard | undefined;
   readonly name?: string;
   readonly mergedShards?: number;
+  readonly input?: ExperimentRunSettings['input'];
 }
 
 /** The metadata, and what identifies the inputs of the trials. */
 interface ResultsHead extends ResultsMetadata, Pick<ExperimentRunSettings, 'profiles' | 'builtIn'> {
   readonly fingerprint: string;
-  /** What produces the trials that will be added. */
-  readonly revisions: Revisions;
 }
 
 /** True if the trials of an existing file have the same inputs as those that will be added. */
@@ -88,17 +88,13 @@ type InputsCheck = (database: SqliteDatabase, row: ExperimentRow) => boolean;
 
 export class ResultsFile {
   readonly file: string;
+  /** The number of trials that were added since the file was opened. */
+  added = 0;
   readonly #database: SqliteDatabase;
   /** Set for a shard. It is stored with each trial, because a shard can be resumed on another machine. */
   readonly #origin: TrialResult['origin'];
-  readonly #revisions: Revisions;
 
-  private constructor(
-    file: string,
-    database: SqliteDatabase,
-    { shard, machine, versions, revisions }: ResultsHead,
-  ) {
-    this.#revisions = revisions;
+  private constructor(file: string, database: SqliteDatabase, { shard, machine, versions }: ResultsHead) {
     this.#origin = shard && {
       shard: shard.index,
       machine: JSON.stringify({ host: hostname(), ...machine, versions }),
@@ -108,22 +104,19 @@ export class ResultsFile {
   }
 
   /**
-   * Creates the file, or reopens one that contains trials of the same experiment. Throws {@link
-   * ResultsFileError} otherwise.
+   * Creates the file, or reopens one that contains trials of the same experiment and code. Throws
+   * {@link ResultsFileError} otherwise.
    */
   static open(file: string, experiment: Experiment, metadata: ResultsMetadata): ResultsFile {
     const head = {
       ...metadata,
       fingerprint: hashExperimentInputs(experiment),
-      revisions: CURRENT_REVISIONS,
       profiles: hashProfiles(experiment),
       builtIn: findBuiltInExperiment(metadata.text),
     };
-    return ResultsFile.#open(file, experiment, head, (database, row) => {
-      if (!isOfExperiment(database, row, experiment)) return false;
-      assertNoCorrections(file, readCorrections(database));
-      return true;
-    });
+    return ResultsFile.#open(file, experiment, head, (database, row) =>
+      isOfExperiment(database, row, experiment),
+    );
   }
 
   /** Like {@link open}, but records the inputs that the shards stored, instead of today's. */
@@ -178,7 +171,6 @@ export class ResultsFile {
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
     this.#database.transaction(() => {
-      this.#storeRevisions();
       for (const {
         point,
         number,
@@ -206,6 +198,7 @@ export class ResultsFile {
         }
       }
     })();
+    this.added += results.length;
   }
 
   /**
@@ -269,14 +262,6 @@ export class ResultsFile {
     this.#database.close();
   }
 
-  /** Earlier trials get these revisions too, because the file opens only if no correction affects them. */
-  #storeRevisions(): void {
-    const { changes } = this.#database
-      .prepare('UPDATE experiment SET revisions = :text WHERE revisions IS NOT :text')
-      .run({ text: JSON.stringify(this.#revisions) });
-    if (changes > 0) this.#database.pragma(`user_version = ${VERSION}`);
-  }
-
   #make(experiment: ExperimentOutline, head: ResultsHead): void {
     const { text, versions, machine, shard, mergedShards, fingerprint } = head;
     const { title, engine, seed, points } = experiment;
@@ -309,6 +294,7 @@ export class ResultsFile {
   }
 
   #assertUsable(experiment: ExperimentOutline, head: ResultsMetadata, checkInputs: InputsCheck): void {
+    if (readCorrections(this.#database) !== undefined) throw createOtherCodeError(this.file);
     const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
     if (!checkInputs(this.#database, row)) {
       const same = row.title === experiment.title && row.engine === experiment.engine;
@@ -335,7 +321,7 @@ export class ResultsFile {
 
   #takeOver(
     experiment: ExperimentOutline,
-    { shard, name, mergedShards, profiles, builtIn }: ResultsHead,
+    { shard, name, mergedShards, profiles, builtIn, input }: ResultsHead,
   ): void {
     const { trials, chosen, quantiles, measures } = experiment;
     const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
@@ -348,12 +334,19 @@ export class ResultsFile {
       name,
       mergedShards,
       profiles,
+      input: input ?? readPart(row).input,
       // Stored text that is resumed may come from an earlier version of a built-in experiment.
-      builtIn: builtIn ?? (row.asked ? readPart(row).builtIn : builtIn),
+      builtIn: builtIn ?? readPart(row).builtIn ?? null,
     };
     this.#database
-      .prepare('UPDATE experiment SET pid = ?, token = ?, asked = ?')
-      .run(process.pid, getProcessIdentityToken(), JSON.stringify(asked));
+      .prepare('UPDATE experiment SET pid = ?, token = ?, asked = ?, code = ?, revisions = ?')
+      .run(
+        process.pid,
+        getProcessIdentityToken(),
+        JSON.stringify(asked),
+        getCodeIdentity(),
+        JSON.stringify({ measures: MEASURE_REVISIONS }),
+      );
   }
 }
 
@@ -364,9 +357,6 @@ function describePartConflict(row: ExperimentRow, head: ResultsMetadata): string
   if (describe(shard) !== describe(head.shard)) return `${describe(shard)}, not ${describe(head.shard)}`;
   if (head.mergedShards !== undefined && mergedShards === undefined)
     return 'results that a merge would overwrite';
-  const version = (JSON.parse(row.versions) as ResultsMetadata['versions'])['quorum-lab'];
-  if ((shard ?? head.mergedShards) !== undefined && version !== head.versions['quorum-lab'])
-    return `trials from another version of Quorum Lab (${version})`;
   return undefined;
 }
 
@@ -383,17 +373,16 @@ function describeChange(database: SqliteDatabase, row: ExperimentRow, experiment
   const texts = readScenarioTexts(database);
   // With other scenarios, the results may never have used today's profiles.
   const changed = hasEquivalentScenarios(experiment, texts)
-    ? listChangedProfiles(texts, readPart(row).profiles)
+    ? listChangedProfiles(readPart(row).profiles ?? {})
     : [];
-  return changed.length === 0 ? 'its file, its seed or Quorum Lab has changed' : formatChangedFiles(changed);
+  return changed.length === 0 ? 'its file or its seed has changed' : formatChangedFiles(changed);
 }
 
-/** Throws {@link ResultsFileError} if a correction affects the stored trials, so that none may be added. */
-export function assertNoCorrections(place: string, corrections: Corrections | undefined): void {
-  if (corrections !== undefined)
-    throw new ResultsFileError(
-      `${place} contains trials from an earlier version of Quorum Lab, which cannot be mixed with new ones: ${formatCorrections(corrections)}. Choose another folder with --out.`,
-    );
+/** The refusal to add trials to the results in this file or folder. */
+export function createOtherCodeError(place: string): ResultsFileError {
+  return new ResultsFileError(
+    `${place} contains results of another version of Quorum Lab, or of an edited one, which cannot be mixed with new trials. Choose another folder with --out.`,
+  );
 }
 
 /** Stores the path of a trial's trace. Safe to call while another process is writing the file. */
@@ -418,21 +407,21 @@ export function classifyInterruptedRun(
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file, { readonly: true });
-    assertResultsDatabase(database);
+    prepareToReadResults(database);
     const row = database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
     if (row.finished_at !== null || isRecorderAlive(row.pid, row.token)) return undefined;
     const { shard, mergedShards } = readPart(row);
     if ((shard ?? mergedShards) !== undefined) return undefined;
-    if (isOfExperiment(database, row, experiment)) {
-      const corrections = readCorrections(database);
-      return corrections
-        ? { change: `Quorum Lab has been corrected: ${formatCorrections(corrections)}` }
-        : 'same';
-    }
+    const isOtherCode = readVersion(database) < VERSION || readCorrections(database) !== undefined;
+    if (!isOtherCode && isOfExperiment(database, row, experiment)) return 'same';
     const stored = readPointSystems(database);
     if (experiment.points.some(({ system }, at) => system?.id !== stored[at]?.id)) return undefined;
     return row.title === experiment.title && row.engine === experiment.engine
-      ? { change: describeChange(database, row, experiment) }
+      ? {
+          change: isOtherCode
+            ? 'the code of Quorum Lab has changed'
+            : describeChange(database, row, experiment),
+        }
       : undefined;
   } catch {
     return undefined;
@@ -445,16 +434,20 @@ interface ExperimentRow {
   title: string;
   engine: string;
   fingerprint: string;
-  versions: string;
-  asked?: string | null;
+  /** Null only while the file is being created. */
+  asked: string | null;
   started_at: string;
   finished_at: string | null;
   pid: number | null;
   token: string | null;
 }
 
-/** Throws if the database is not a results file or was written by a newer version. */
-export function assertResultsDatabase(database: SqliteDatabase): void {
+/** Lets a connection read results of any version. Throws if the database is not a results file, or is too new. */
+export function prepareToReadResults(database: SqliteDatabase): void {
+  if (readVersion(database) < VERSION) upgradeResults(database);
+}
+
+function readVersion(database: SqliteDatabase): number {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
     throw new Error('it is a different kind of database');
   const version = Number(database.pragma('user_version', { simple: true }));
@@ -462,6 +455,7 @@ export function assertResultsDatabase(database: SqliteDatabase): void {
     throw new ResultsFileError(
       `${database.name} was written by a newer version of Quorum Lab (results version ${version}; this version supports ${VERSION}). Update Quorum Lab, or choose another folder with --out.`,
     );
+  return version;
 }
 
 /** True for a new file, and for one whose writer was killed before it created the tables. */
@@ -476,19 +470,8 @@ function openResultsDatabase(file: string): SqliteDatabase {
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file);
-    const isNew = isEmptyDatabase(database);
-    if (!isNew) assertResultsDatabase(database);
+    if (!isEmptyDatabase(database) && readVersion(database) < VERSION) throw createOtherCodeError(file);
     database.pragma('journal_mode = WAL');
-    // Older files lack these columns.
-    for (const [table, column, type] of [
-      ['experiment', 'asked', 'TEXT'],
-      ['experiment', 'revisions', 'TEXT'],
-      ['trial', 'safety', 'TEXT'],
-      ['trial', 'unmet_details', 'TEXT'],
-      ['trial', 'simulated_ms', 'REAL'],
-    ] as const)
-      if (!isNew && !hasColumn(database, table, column))
-        database.exec(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
     return database;
   } catch (error) {
     database?.close();

@@ -2,18 +2,19 @@
  * Defines the tables of a results file and reads their rows. SQLite stores the comments in the statements, and the manual
  * refers users to them.
  */
-import { z } from 'zod';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
+import type { Corrections } from '../model/results.ts';
 import type { MachineTimingNoise } from './noise.ts';
+import { findCorrections, provenanceSchema } from './provenance.ts';
 import type { UnmetExpectation } from './rule-checks.ts';
 import type { TrialResult } from './trial.ts';
 
 export const RESULTS_TABLES = [
   `CREATE TABLE experiment (
-    -- The experiment that ran. revisions is a JSON object with the schedule version and the revisions of
-    -- the measures that produced the trials.
+    -- The experiment that ran. code is a hash of the source code that made the trials. revisions is a JSON
+    -- object with the revisions of the measures' definitions.
     id INTEGER PRIMARY KEY CHECK (id = 1),
     title TEXT NOT NULL,
     engine TEXT NOT NULL,
@@ -27,7 +28,8 @@ export const RESULTS_TABLES = [
     pid INTEGER,
     token TEXT,
     asked TEXT,
-    revisions TEXT
+    revisions TEXT,
+    code TEXT
   )`,
   `CREATE TABLE point (
     -- One row for each configuration. system and system_version are null for the lab's own nodes.
@@ -50,7 +52,7 @@ export const RESULTS_TABLES = [
     noise TEXT,
     trace TEXT,
     safety TEXT,
-    unmet_details TEXT,
+    unmet_details TEXT NOT NULL,
     simulated_ms REAL,
     PRIMARY KEY (point, trial)
   ) WITHOUT ROWID`,
@@ -105,47 +107,26 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
     .prepare('SELECT * FROM trial WHERE point = ? AND trial <= ? ORDER BY trial')
     .all(point, count) as TrialRow[];
   return rows.map(
-    ({
-      trial,
-      seed,
-      failure,
-      unmet,
-      unmet_details: details,
-      noise,
-      trace,
-      safety,
-      simulated_ms: simulatedMs,
-    }) => ({
+    ({ trial, seed, failure, unmet_details: unmet, noise, trace, safety, simulated_ms: simulatedMs }) => ({
       point,
       number: trial,
       seed,
       failure,
       trace,
       ...(safety && { safety }),
-      ...(typeof simulatedMs === 'number' && { simulatedMs }),
+      ...(simulatedMs !== null && { simulatedMs }),
       readings: readings.get(trial) ?? {},
-      unmet: details
-        ? (JSON.parse(details) as UnmetExpectation[])
-        : (JSON.parse(unmet) as string[]).map(parseLegacyUnmet),
+      unmet: JSON.parse(unmet) as UnmetExpectation[],
       noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
     }),
   );
 }
 
-/** Splits a sentence of a trial without `unmet_details` at the first colon outside quotation marks. */
-function parseLegacyUnmet(sentence: string): UnmetExpectation {
-  const unquoted = sentence.replace(/(?<= is rejected): |"[^"]*"/g, (part) => '_'.repeat(part.length));
-  const at = (unquoted.includes(': ') ? unquoted : `${sentence}: `).indexOf(': ');
-  const [text, measured] = [sentence.slice(0, at), sentence.slice(at + 2)];
-  return { text, measured, ...(text === 'no violated rule' && { rule: measured }) };
-}
-
 /** Returns the system of each grid point, or undefined where the lab's own nodes ran. */
 export function readPointSystems(database: SqliteDatabase): (RunSystem | undefined)[] {
-  // Older files lack both columns.
-  const rows = database.prepare('SELECT * FROM point ORDER BY point').all() as Record<string, unknown>[];
-  return rows.map(({ system: id, system_version: version }) =>
-    typeof id === 'string' && typeof version === 'string' ? { id, version } : undefined,
+  const rows = database.prepare('SELECT system, system_version FROM point ORDER BY point').raw().all();
+  return (rows as [string | null, string | null][]).map(([id, version]) =>
+    id === null || version === null ? undefined : { id, version },
   );
 }
 
@@ -154,24 +135,29 @@ export function readScenarioTexts(database: SqliteDatabase): string[] {
   return database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
 }
 
-/** Returns the version of Quorum Lab from the column `versions`. */
-export function parseLabVersion(versions: string): string {
-  return z.record(z.string(), z.string()).parse(JSON.parse(versions))['quorum-lab'] ?? 'unknown';
-}
-
-export function hasColumn(database: SqliteDatabase, table: string, column: string): boolean {
-  return (database.pragma(`table_info(${table})`) as { name: string }[]).some(({ name }) => name === column);
+/** Returns undefined if today's code made the results, or if they have no trial yet. */
+export function readCorrections(database: SqliteDatabase): Corrections | undefined {
+  const row = database
+    .prepare(
+      "SELECT code, revisions, asked ->> 'measures' FROM experiment WHERE EXISTS (SELECT 1 FROM trial)",
+    )
+    .raw()
+    .get() as [string | null, string, string] | undefined;
+  if (row === undefined) return undefined;
+  const [code, revisions, measures] = row;
+  return findCorrections(
+    provenanceSchema.parse({ ...JSON.parse(revisions), code }),
+    JSON.parse(measures) as string[],
+  );
 }
 
 interface TrialRow {
   trial: number;
   seed: number;
   failure: string | null;
-  unmet: string;
+  unmet_details: string;
   noise: string | null;
   trace: string | null;
-  /** Older files lack these columns. */
-  unmet_details?: string | null;
-  simulated_ms?: number | null;
-  safety?: TrialResult['safety'] | null;
+  simulated_ms: number | null;
+  safety: TrialResult['safety'] | null;
 }

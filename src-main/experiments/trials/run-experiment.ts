@@ -3,7 +3,8 @@
  * traces of typical, outlying and failed trials.
  */
 import path from 'node:path';
-import type { ResultsFile } from './results-file.ts';
+import { getCodeIdentity, readCodeIdentity } from './code-identity.ts';
+import { ResultsFileError, type ResultsFile } from './results-file.ts';
 import { runTrialPool } from './worker-pool.ts';
 import { getMaxTrialCount, getMinTrialCount, type Experiment, type ExperimentOutline } from './experiment.ts';
 import { selectTracesToKeep } from './outliers.ts';
@@ -154,7 +155,7 @@ async function runTrials(
   missing: readonly TrialKey[],
   all: number,
 ): Promise<void> {
-  const { experiment, results, folder, diskFolder, threads, signal, progress } = run;
+  const { experiment, results, folder, diskFolder, signal, progress } = run;
   const begunMs = readAwakeMs();
   let done = 0;
   const reportProgress = (count: number): void => {
@@ -164,11 +165,10 @@ async function runTrials(
   };
   if (experiment.engine === 'simulation') {
     const batches = toBatches(experiment, missing, experiment.traces === 'all');
-    const take = (some: readonly TrialResult[]): void => {
+    await runBatches(run, batches, (some) => {
       results.add(some);
       reportProgress(some.length);
-    };
-    await runTrialPool({ experiment, folder }, batches, threads, take, signal);
+    });
     return;
   }
   for (const key of missing) {
@@ -185,9 +185,33 @@ async function runTrials(
       removeTrace(path.join(folder, getTrialTracePath(key)));
       return;
     }
+    assertCodeUnchanged(results);
     results.add([result]);
     reportProgress(1);
   }
+}
+
+/** The threads load the code when they start, so an edit after their first result cannot affect them. */
+function runBatches(
+  { experiment, results, folder, threads, signal }: ExperimentRunOptions,
+  batches: readonly TrialBatch[],
+  take: (results: readonly TrialResult[]) => void,
+): Promise<void> {
+  let isChecked = false;
+  const checkAndTake = (some: readonly TrialResult[]): void => {
+    if (!isChecked) assertCodeUnchanged(results);
+    isChecked = true;
+    take(some);
+  };
+  return runTrialPool({ experiment, folder }, batches, threads, checkAndTake, signal);
+}
+
+/** In a checkout, each new thread or node loads the sources as they are at that time. */
+function assertCodeUnchanged({ file }: ResultsFile): void {
+  if (readCodeIdentity() !== getCodeIdentity())
+    throw new ResultsFileError(
+      `The sources of Quorum Lab were edited while the experiment ran. ${file} has the trials from before the edit. Undo the edit to resume, or start a new run.`,
+    );
 }
 
 const ORDER_TRIALS = 10;
@@ -214,18 +238,12 @@ function toBatches({ points }: Experiment, keys: readonly TrialKey[], record: bo
  * deleted.
  */
 export async function keepTraces(run: ExperimentRunOptions, wanted: readonly number[]): Promise<void> {
-  const { experiment, results, folder, threads, signal } = run;
+  const { experiment, results } = run;
   const keys = removeUnselectedTraces(run, wanted);
   if (experiment.engine !== 'simulation' || keys.length === 0) return;
-  await runTrialPool(
-    { experiment, folder },
-    toBatches(experiment, keys, true),
-    threads,
-    (recorded) => {
-      for (const result of recorded) results.setTrace(result, result.trace);
-    },
-    signal,
-  );
+  await runBatches(run, toBatches(experiment, keys, true), (recorded) => {
+    for (const result of recorded) results.setTrace(result, result.trace);
+  });
 }
 
 /** Deletes the traces that are not kept, and returns the selected trials that have none. */

@@ -36,7 +36,7 @@ export function isControlScenario(text: string, measure: string): boolean {
 
 /**
  * True if both lists of scenario texts give the same trials. Valid scenarios may differ in their titles, descriptions,
- * groups and comments, and in how they write a number: the first release wrote `30.0` as `30`.
+ * groups and comments, and in how they write a value.
  */
 export function areEquivalentScenarios(texts: readonly string[], others: readonly string[]): boolean {
   return texts.length === others.length && texts.every((text, at) => isEquivalent(text, others[at] ?? ''));

@@ -1,87 +1,77 @@
-/** Writes the answer to the folder of `what-if --out`, and reads a folder to which this version cannot add trials. */
+/** The folder of `what-if --out`. It belongs to one input, and stores the answer beside the trials. */
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
-import { CURRENT_REVISIONS } from '../measures/revisions.ts';
-import { combineCorrections } from '../model/result-changes.ts';
-import type { CorrectionReason } from '../model/results.ts';
+import { formatList } from '../../text/words.ts';
+import type { Corrections } from '../model/results.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { withStoredResults } from '../results/saved-results.ts';
-import { getMaxTrialCount, type Experiment } from '../trials/experiment.ts';
-import { hasSameInputs, listChangedProfiles } from '../trials/fingerprint.ts';
-import type { TrialResult } from '../trials/trial.ts';
-import type { WhatIfPlan, WhatIfRequest } from './plan-experiment.ts';
+import { hashJson } from '../trials/fingerprint.ts';
+import { findCorrections } from '../trials/provenance.ts';
+import { ResultsFileError, type ExperimentRunSettings } from '../trials/results-file.ts';
+import type { IncidentModel } from './incident-model.ts';
 import { whatIfResultSchema } from './saved-what-ifs.ts';
 
-export interface PlannedTrials {
-  /** The trials of each grid point. */
-  readonly trials: readonly (readonly TrialResult[])[];
-  /** The corrections that can affect them. */
-  readonly reasons: readonly CorrectionReason[];
-}
+export type WhatIfInput = NonNullable<ExperimentRunSettings['input']>;
 
 export const ANSWER_FILE = 'answer.json';
-const OTHER_MODEL: CorrectionReason = {
-  code: 'other-model',
-  text: 'it ran other scenarios, so either your input or the lab’s model of it has changed',
-  measures: [],
-};
+const OWN_NAME = /^(?:answer\.json|results\.db.*|what-if\.yaml|traces|\w+-bounds|\..*)$/;
+
+/** The model identifies the input, so the same logs may have been moved or compressed. */
+export function identifyInput(files: readonly string[], model: IncidentModel): WhatIfInput {
+  return { names: files.map((file) => path.basename(path.resolve(file))), hash: hashJson(model) };
+}
+
+/** Throws {@link ResultsFileError} if the folder has trials or an answer that this input and code did not make. */
+export function assertFolderOfInput(folder: string, { hash }: WhatIfInput): void {
+  const stored = readOrigin(folder);
+  const hasAnswer = readAnswerFile(folder) !== undefined;
+  const refuse = (reason: string): never => {
+    const show = `To show its stored answer, run: ${formatCliCommand(`what-if --out ${quoteForShell(folder)}`)}`;
+    throw new ResultsFileError(
+      `${folder} ${reason}. Choose another folder with --out.${hasAnswer ? ` ${show}` : ''}`,
+    );
+  };
+  if (stored === undefined && !hasAnswer) return;
+  if (stored?.input === undefined) refuse('does not record its input, so it may belong to another incident');
+  else if (stored.corrections) refuse('was made by another version of Quorum Lab, or by an edited one');
+  else if (stored.input.hash !== hash)
+    refuse(
+      `was made from another input (${formatList(stored.input.names)}, with the contents and flags of that time)`,
+    );
+}
 
 export function writeAnswer(folder: string, result: WhatIfResult): void {
   const head = { format: 'quorum-lab/what-if-answer', version: 1 };
   writeFileAtomically(path.join(folder, ANSWER_FILE), JSON.stringify({ ...head, ...result }, null, 2));
 }
 
-/** Returns undefined unless the folder has every trial of the experiment. */
-export function readStoredTrials(folder: string, experiment: Experiment): PlannedTrials | undefined {
-  return withStoredResults(folder, (saved) => {
-    if (!hasSameInputs(experiment, saved.head.fingerprint, saved.scenarios)) return undefined;
-    const count = getMaxTrialCount(experiment);
-    const trials = experiment.points.map((_, at) => saved.read(at, count));
-    if (trials.some(({ length }) => length < count)) return undefined;
-    return { trials, reasons: saved.findCorrections()?.reasons ?? [] };
-  });
-}
-
-/**
- * Returns the answer that an earlier version gave to the same question, even if it ran other scenarios. A folder does
- * not record its input, so only the title and the flags can be compared.
- */
-export function readEarlierAnswer(
-  folder: string,
-  request: WhatIfRequest,
-  plan: WhatIfPlan,
-): WhatIfResult | undefined {
-  const answer = tryReadJson(path.join(folder, ANSWER_FILE), whatIfResultSchema);
-  if (answer === undefined || !answersRequest(answer, request, plan)) return undefined;
-  return withStoredResults(folder, (saved) => {
-    const { head, scenarios, systems } = saved;
-    const { experiment } = plan;
-    const reasons = saved.findCorrections()?.reasons ?? [];
-    // Without such a change in the lab, other scenarios mean that the input has changed.
-    const isEarlier =
-      reasons.length > 0 ||
-      saved.revisions.schedule !== CURRENT_REVISIONS.schedule ||
-      listChangedProfiles(scenarios, saved.asked?.profiles).length > 0;
-    if (!isEarlier || head.title !== experiment.title || systems[0]?.id !== experiment.points[0]?.system?.id)
-      return undefined;
-    const corrections = combineCorrections([OTHER_MODEL, ...reasons]);
-    return { ...answer, ...(corrections && { corrections }) };
-  });
-}
-
-function answersRequest(answer: WhatIfResult, { change }: WhatIfRequest, plan: WhatIfPlan): boolean {
-  const { model, experiment, changes } = plan;
-  const isCustom = typeof change === 'object';
-  // An answer stores its change only as text, in which earlier releases wrote `5 members`.
-  const detail = answer.changes[0]?.detail.replace(/^(\d+) member/, '$1 node');
+/** True if the folder has an answer, and no file that could be an input instead. */
+export function isAnswerFolder(folder: string): boolean {
   return (
-    answer.incident === model.incident &&
-    answer.famous === (change === 'fix' ? model.famous : null) &&
-    answer.isCustom === isCustom &&
-    (!isCustom || detail === changes[0]?.detail) &&
-    (answer.timers?.given ?? null) === (model.logged?.timers?.given ?? null) &&
-    answer.engine === experiment.engine &&
-    answer.trials === getMaxTrialCount(experiment)
+    existsSync(path.join(folder, ANSWER_FILE)) && readdirSync(folder).every((name) => OWN_NAME.test(name))
   );
+}
+
+/** Returns the stored answer, with the names of its input if they are known, or undefined if there is no answer. */
+export function readAnswer(
+  folder: string,
+): { result: WhatIfResult; names: readonly string[] | undefined } | undefined {
+  const answer = readAnswerFile(folder);
+  if (answer === undefined) return undefined;
+  const stored = readOrigin(folder);
+  const corrections = stored ? stored.corrections : findCorrections({ code: null, measures: {} }, []);
+  return { result: { ...answer, ...(corrections && { corrections }) }, names: stored?.input?.names };
+}
+
+function readOrigin(
+  folder: string,
+): { input: WhatIfInput | undefined; corrections: Corrections | undefined } | undefined {
+  return withStoredResults(folder, ({ asked, corrections }) => ({ input: asked.input, corrections }));
+}
+
+function readAnswerFile(folder: string): WhatIfResult | undefined {
+  return tryReadJson(path.join(folder, ANSWER_FILE), whatIfResultSchema);
 }

@@ -2,13 +2,15 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
-import { combineCorrections } from '../model/result-changes.ts';
+import { countReuse } from '../model/result-changes.ts';
+import type { TrialReuse } from '../model/results.ts';
 import { getMaxTrialCount } from '../trials/experiment.ts';
-import { ResultsFile, ResultsFileError } from '../trials/results-file.ts';
+import { ResultsFile } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { runExperiment, type ExperimentRunOptions } from '../trials/run-experiment.ts';
 import { prepareExperiment, switchExperimentSystem } from '../trials/trial-systems.ts';
-import { readEarlierAnswer, readStoredTrials, type PlannedTrials } from './answer-folder.ts';
+import type { TrialResult } from '../trials/trial.ts';
+import { assertFolderOfInput, type WhatIfInput } from './answer-folder.ts';
 import { buildResult } from './build-result.ts';
 import { addWritePrice } from './change-price.ts';
 import type { BoundRuns } from './check-bounds.ts';
@@ -26,36 +28,34 @@ import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 interface RunOptions extends Pick<ExperimentRunOptions, 'folder' | 'signal' | 'progress'> {
   /** For a folder that the user named, which may hold other files. */
   readonly protection?: Pick<PlannedOutput, 'inputs' | 'force'>;
+  /** What that folder records as its input. */
+  readonly input?: WhatIfInput;
+}
+
+interface CollectedTrials {
+  /** The trials of each grid point. */
+  readonly trials: readonly (readonly TrialResult[])[];
+  /** How many of them were not yet stored. */
+  readonly ran: number;
 }
 
 /**
- * Runs the experiment in `folder`, and resolves to the answer, or to undefined if it was stopped. If an earlier version
- * finished the folder and a correction affects it, no trial runs, and the answer has `corrections`.
+ * Runs the experiment in `folder`, and resolves to the answer, or to undefined if it was stopped.
  *
  * @throws NoModelError, InvalidChangeError, ResultsFileError, or FileError if the requested system cannot run the model.
  */
-export async function computeWhatIf(asked: WhatIfRequest, run: RunOptions): Promise<SavedWhatIf | undefined> {
-  const { system = null, model } = asked;
-  const request = { ...asked, model: { ...model, system: toPlanSystem(system) ?? model.system } };
-  const plan = await preparePlan(request, run.signal);
-  try {
-    return await judgePlan(request, plan, run);
-  } catch (error) {
-    const result = error instanceof ResultsFileError && readEarlierAnswer(run.folder, request, plan);
-    if (!result) throw error;
-    return { result, scenarios: [] };
-  }
-}
-
-async function judgePlan(
-  request: WhatIfRequest,
-  unpriced: WhatIfPlan,
+export async function computeWhatIf(
+  asked: WhatIfRequest,
   run: RunOptions,
-): Promise<SavedWhatIf | undefined> {
+): Promise<(SavedWhatIf & { readonly reuse?: TrialReuse }) | undefined> {
+  if (run.input !== undefined) assertFolderOfInput(run.folder, run.input);
+  const { system = null } = asked;
+  const model = { ...asked.model, system: toPlanSystem(system) ?? asked.model.system };
+  const request = { ...asked, model };
+  const unpriced = await preparePlan(request, run.signal);
   const main = await collectTrials(unpriced, run, 0);
   if (main === undefined) return undefined;
   const { baseline, changes } = unpriced;
-  const { model } = request;
   const plan = {
     ...unpriced,
     changes: await Promise.all(changes.map((one) => addWritePrice(baseline, one, model))),
@@ -65,19 +65,16 @@ async function judgePlan(
     .filter((one) => one.verdict === 'helps' && one.isWithinLimits)
     .map(({ name }) => name);
   const bounds: BoundRuns[] = [];
-  const reasons = [...main.reasons];
+  let { ran } = main;
   let finished = main.trials.flat().length;
   for (const { name, text } of provisional.recommended === null ? [] : (model.logged?.bounds ?? [])) {
     const boundModel = { ...model, scenarios: [{ text, assumptions: [] }] };
     const boundPlan = await preparePlan({ ...request, only, model: boundModel }, run.signal);
     const folder = path.join(run.folder, `${name}-bounds`);
-    const bound =
-      reasons.length === 0
-        ? await collectTrials(boundPlan, { ...run, folder }, finished)
-        : requireStoredTrials(folder, boundPlan);
+    const bound = await collectTrials(boundPlan, { ...run, folder }, finished);
     if (bound === undefined) return undefined;
     finished += bound.trials.flat().length;
-    reasons.push(...bound.reasons);
+    ran += bound.ran;
     bounds.push({
       name,
       baseline: { variant: boundPlan.baseline, trials: bound.trials[0] ?? [] },
@@ -85,9 +82,10 @@ async function judgePlan(
       quorumLossMs: boundPlan.quorumLossMs,
     });
   }
-  const corrections = combineCorrections(reasons);
+  const reuse = countReuse(finished, ran);
   return {
-    result: { ...buildResult(request, plan, main.trials, bounds), ...(corrections && { corrections }) },
+    ...(reuse && { reuse }),
+    result: buildResult(request, plan, main.trials, bounds),
     scenarios: [baseline, ...changes].map(({ name, draft, names }) => ({ name, text: toYaml(draft), names })),
   };
 }
@@ -109,31 +107,20 @@ async function collectTrials(
   { experiment, text }: WhatIfPlan,
   run: RunOptions,
   finished: number,
-): Promise<PlannedTrials | undefined> {
-  const stored = readStoredTrials(run.folder, experiment);
-  if (stored !== undefined && stored.reasons.length > 0) return stored;
+): Promise<CollectedTrials | undefined> {
   const progress: RunOptions['progress'] = (at) =>
     run.progress?.({ ...at, done: finished + at.done, wanted: finished + at.wanted });
-  const head = { text, ...describeEnvironment() };
+  const head = { text, input: run.input, ...describeEnvironment() };
   const results = ResultsFile.open(getResultsFilePath(run.folder), experiment, head);
   try {
     saveExperimentText(text, run);
     if (!(await runExperiment({ ...run, progress, experiment, results, threads: availableParallelism() })))
       return undefined;
     const trials = experiment.points.map((_, at) => results.read(at, getMaxTrialCount(experiment)));
-    return { trials, reasons: [] };
+    return { trials, ran: results.added };
   } finally {
     results.close();
   }
-}
-
-/** One answer must not rest on trials from before and after a correction. */
-function requireStoredTrials(folder: string, { experiment }: WhatIfPlan): PlannedTrials {
-  const stored = readStoredTrials(folder, experiment);
-  if (stored !== undefined) return stored;
-  throw new ResultsFileError(
-    `${path.dirname(folder)} contains trials from an earlier version of Quorum Lab, but not those at the bounds of the model. Choose another folder with --out.`,
-  );
 }
 
 /** The same question with more trials resumes in the same folder. Any other difference may be the user's edit. */

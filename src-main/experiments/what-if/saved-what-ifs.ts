@@ -4,12 +4,10 @@ import { z } from 'zod';
 import type { ModelInput } from '../../formats/model/reproduction.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
-import { CURRENT_REVISIONS, revisionsSchema } from '../measures/revisions.ts';
-import { combineCorrections } from '../model/result-changes.ts';
+import { LAST_UNSTORED_REVISIONS } from '../migrate/infer-revisions.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
-import { listCorrectionReasons } from '../corrections/corrections.ts';
-import { LAST_UNSTORED_REVISIONS } from '../corrections/stored-revisions.ts';
+import { findCorrections, getCurrentProvenance, provenanceSchema } from '../trials/provenance.ts';
 import type { IncidentModel } from './incident-model.ts';
 
 export interface SavedWhatIf {
@@ -60,7 +58,7 @@ export const whatIfResultSchema = z.object({
     rowSchema.extend({
       verdict: z.enum(['helps', 'same', 'hurts', 'unsafe']),
       verdictText: z.string(),
-      effects: texts.optional(),
+      effects: texts.default([]),
       price: z.string().nullable(),
       notes: texts,
       isWithinLimits: z.boolean(),
@@ -88,7 +86,8 @@ export const whatIfResultSchema = z.object({
       preVote: createInputSchema(z.boolean()),
       faultsMs: z.array(createInputSchema(z.number().nullable()).and(z.object({ server: z.string() }))),
     })
-    .nullish(),
+    .nullable()
+    .default(null),
   timers: z.object({ form: z.enum(['durations', 'multiplier']), given: z.string().nullable() }).optional(),
   members: texts,
 });
@@ -100,8 +99,7 @@ const scenarioSchema = z.object({
 const savedSchema = z.object({
   result: whatIfResultSchema,
   scenarios: z.array(scenarioSchema),
-  /** Absent in older answers. */
-  revisions: revisionsSchema.optional(),
+  revisions: provenanceSchema.default({ code: null, measures: LAST_UNSTORED_REVISIONS }),
 });
 const fileSchema = z.object({
   format: z.literal(HEAD.format),
@@ -120,21 +118,11 @@ function readStored(traceFile: string, runId: string): z.infer<typeof savedSchem
   return stored?.runId === runId ? stored.saved : [];
 }
 
-/** Returns the results of a run, newest first, each with the corrections that can affect it. */
+/** Returns the results of a run, newest first. A result has `corrections` if other code computed it. */
 export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
-  return readStored(traceFile, runId).map(({ result, scenarios, revisions = LAST_UNSTORED_REVISIONS }) => {
-    const isSimulated = result.engine === 'simulation';
-    const reasons = listCorrectionReasons({
-      revisions,
-      measures: [result.measure.id === 'write-latency' ? 'commitLatencyP99' : 'unavailable', 'leaderChanges'],
-      points: scenarios.map(({ text }) => ({
-        text,
-        isSimulated,
-        answeredEveryWrite: false,
-        answeredEveryRead: false,
-      })),
-    });
-    const corrections = combineCorrections(reasons);
+  return readStored(traceFile, runId).map(({ result, scenarios, revisions }) => {
+    const measure = result.measure.id === 'write-latency' ? 'commitLatencyP99' : 'unavailable';
+    const corrections = findCorrections(revisions, [measure]);
     return { result: { ...result, ...(corrections && { corrections }) }, scenarios };
   });
 }
@@ -145,6 +133,9 @@ export function saveWhatIf(traceFile: string, runId: string, added: SavedWhatIf)
   const others = readStored(traceFile, runId).filter(
     ({ result }) => result.incident !== incident || result.isCustom !== isCustom,
   );
-  const saved = [{ ...added, revisions: CURRENT_REVISIONS }, ...others];
+  const saved = [
+    { result: added.result, scenarios: added.scenarios, revisions: getCurrentProvenance() },
+    ...others,
+  ];
   writeFileAtomically(getFile(traceFile), JSON.stringify({ ...HEAD, runId, saved }));
 }

@@ -62,9 +62,7 @@ export function writeHeadline(
 
 function keepsLeader({ effects, verdict }: Judgement['change'], { measure }: Comparison): boolean {
   return (
-    measure.id === 'unavailable' &&
-    ['same', 'hurts'].includes(verdict) &&
-    effects?.includes(PREVENTS_ELECTION) === true
+    measure.id === 'unavailable' && ['same', 'hurts'].includes(verdict) && effects.includes(PREVENTS_ELECTION)
   );
 }
 
@@ -147,7 +145,7 @@ function describeFix({ change, sample }: Judgement, { baseline, baselineRow }: C
     listReadings(sample.trials, 'unavailable'),
     'unavailable',
   );
-  return outcome === 'hurts' && change.effects?.includes(PREVENTS_ELECTION)
+  return outcome === 'hurts' && change.effects.includes(PREVENTS_ELECTION)
     ? `prevented the election, but writes would have stopped for ${formatChangedMs(baselineRow.unavailableMs.p50 ?? 0, change.unavailableMs.p50 ?? 0)}`
     : 'prevented this incident';
 }

@@ -1,6 +1,6 @@
 /** Lays out the answer to "What would have helped?" as text, for the command and the reports. */
 import type { WhatIfChange, WhatIfResult, WhatIfRow } from '../../api/index.ts';
-import { formatCorrections } from '../../experiments/model/result-changes.ts';
+import { describeCorrections } from '../../experiments/model/result-changes.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 
 interface WhatIfLayout {
@@ -15,16 +15,6 @@ interface WhatIfLayout {
   readonly assumptions: readonly string[];
 }
 
-/** Returns the warning for a saved answer that today's lab could compute differently, or undefined. */
-export function describeOutdatedAnswer({ inputs, corrections }: WhatIfResult): string | undefined {
-  const start = 'An earlier version computed this answer';
-  const remedy = 'Compute it again before you use it.';
-  const doubt = corrections && `may be wrong: ${formatCorrections(corrections)}`;
-  if (inputs === undefined)
-    return `${start}, and did not check its guesses. ${doubt ? `The answer ${doubt}. ` : ''}${remedy}`;
-  return doubt && `${start}, which ${doubt}. ${remedy}`;
-}
-
 /** True if a change helps in the model, but must not be recommended. */
 export function isDiscouraged(
   { verdict, isWithinLimits }: WhatIfChange,
@@ -35,7 +25,7 @@ export function isDiscouraged(
 
 export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true): WhatIfLayout {
   const { measure, baseline, changes, skipped, timers } = result;
-  const outdated = describeOutdatedAnswer(result);
+  const outdated = describeCorrections(result);
   const isTime = measure.unit === 'ms';
   const hasRanges = isTime && showsRanges;
   const formatRange = (values: readonly number[]): string =>
@@ -72,10 +62,9 @@ export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true):
       ...changes.map((one) =>
         toCells(
           one,
-          [
-            isDiscouraged(one, result) ? 'Helps, not recommended' : one.verdictText,
-            ...(one.effects ?? []),
-          ].join('. '),
+          [isDiscouraged(one, result) ? 'Helps, not recommended' : one.verdictText, ...one.effects].join(
+            '. ',
+          ),
         ),
       ),
     ],

@@ -102,6 +102,11 @@ function describeIssue(issue: Issue, base: Path, root: unknown): FieldFlaw {
 function describeUnknownKey(path: Path, key: string, known: readonly string[], mapping: unknown): FieldFlaw {
   if (NODE_KEY.test(key) && path.slice(-2).includes('options'))
     return { ...describeOptionOfOneNode(key), path: [...path, key] };
+  if (key === 'rows' && known.includes('measures')) {
+    const message =
+      'the JSON output always names its list "points"; remove the field "rows", and read "points"';
+    return { message, label: message, path: [...path, key], word: key, isKey: true };
+  }
   // A mapping is recognised by its keys, because steps and expectations appear at many paths.
   const kind = known.includes('handOver') ? 'step' : known.includes('noFinding') ? 'expectation' : 'field';
   const unused = known.filter((name) => readPath(mapping, [name]) === undefined);

@@ -5,7 +5,7 @@ import {
   type ResultChanges,
 } from '../../../src-main/api/index.ts';
 
-/** Says what has changed or was corrected since results were stored. */
+/** Says what has changed since results were stored. */
 defineProps<{ changes: ResultChanges }>();
 </script>
 

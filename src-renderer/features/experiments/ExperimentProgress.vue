@@ -47,7 +47,7 @@ const trials = computed(() => {
       Stop
     </button>
     <button
-      v-else-if="summary?.state === 'interrupted'"
+      v-else-if="summary?.state === 'interrupted' && !summary.isFromOtherCode"
       type="button"
       class="button !min-h-7"
       :disabled="experiments.obstacle !== null"

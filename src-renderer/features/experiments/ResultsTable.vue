@@ -58,7 +58,7 @@ function trials({ id, done, wanted }: ExperimentRunSummary): string {
           <td class="whitespace-nowrap" :class="STATE[row.state].tone">
             {{ STATE[row.state].text }}
             <button
-              v-if="row.state === 'interrupted' && experiments.running === null"
+              v-if="row.state === 'interrupted' && !row.isFromOtherCode && experiments.running === null"
               type="button"
               class="chip ml-1"
               :aria-label="`Resume ${row.title}`"

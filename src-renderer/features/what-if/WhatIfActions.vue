@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeOutdatedAnswer } from '../../../src-main/explain/summary-layout/what-if-table.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { getCommandAvailability } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
@@ -18,10 +17,7 @@ const otherLabel = computed(() => {
 });
 const isOutdated = computed(
   () =>
-    HAS_LAB &&
-    !store.progress &&
-    store.result?.isCustom === false &&
-    describeOutdatedAnswer(store.result) !== undefined,
+    HAS_LAB && !store.progress && store.result?.isCustom === false && store.result.corrections !== undefined,
 );
 
 function showOther(): void {

@@ -146,10 +146,10 @@ describe.skipIf(process.platform === 'win32')('a Slurm job', () => {
     expect(dumpResults(at('study')).trial).toHaveLength(12);
   });
 
-  it('is not submitted to complete the shards of an earlier simulation', () => {
+  it('is not submitted to complete the shards of a release', () => {
     const stored = path.join(root, 'test/golden/shards');
     cpSync(path.join(stored, 'crashes.yaml'), at('small.yaml'));
     cpSync(path.join(stored, 'v1-1-of-2.db'), at('study/shards/1/results.db'));
-    expect(() => submit(2)).toThrow('cannot be mixed with new ones');
+    expect(() => submit(2)).toThrow('cannot be mixed with new trials');
   });
 });

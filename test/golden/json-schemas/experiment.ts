@@ -36,7 +36,6 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
     'Compares the first measure with published results. `curves` names a set of published curves, and `by` names the grid parameter whose value selects the curve for each configuration.',
   closedForm:
     'The parameters of the measured election: the number of `servers`, how many are `alive`, the latency of a vote request (`latencyMs`) and the timeout range (`timeoutMs`). The predicted split-vote rate is then shown next to the measured one.',
-  rows: 'The name of the field in the `--json` output that lists the results of each configuration.',
 };
 
 /** Overrides the JSON Schema of grid values so that editors see plain scalars. */

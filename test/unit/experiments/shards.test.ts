@@ -10,6 +10,7 @@ import {
 import { hostname, tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { withStoredResults } from '../../../src-main/experiments/results/saved-results.ts';
 import { findLocalDiskFolder } from '../../../src-main/experiments/shards/local-disk.ts';
 import { findShards, mergeShards, openMergedResults } from '../../../src-main/experiments/shards/merge.ts';
 import { submitToSlurm, type SlurmPlan } from '../../../src-main/experiments/shards/slurm.ts';
@@ -46,7 +47,7 @@ afterEach(() => {
 /** Writes a shard of 2 in which trial n took n ms and has a trace, and returns its folder. */
 function writeShard(
   index: number,
-  { text = TEXT, count = 2, isFinished = true, head = {}, folder = path.join(root, `part-${index}`) } = {},
+  { text = TEXT, count = 2, isFinished = true, folder = path.join(root, `part-${index}`) } = {},
 ): string {
   const shard = { index, count };
   const results = ResultsFile.open(path.join(folder, 'results.db'), parse(text), {
@@ -54,7 +55,6 @@ function writeShard(
     ...describeEnvironment(),
     machine: { cpu: `model ${index}` },
     shard,
-    ...head,
   });
   mkdirSync(path.join(folder, 'traces'), { recursive: true });
   for (const point of [0, 1])
@@ -112,7 +112,6 @@ describe('merging shards', () => {
   });
 
   it.each([
-    ['another version of Quorum Lab (0.0.1', { head: { versions: { 'quorum-lab': '0.0.1' } } }],
     ['another seed (7, not 1)', { text: `${TEXT}seed: 7\n` }],
     ['another grid', { text: TEXT.replace('[3, 5]', '[3, 7]') }],
     ['another number of trials (6, not 5)', { text: TEXT.replace('trials: 5', 'trials: 6') }],
@@ -137,10 +136,9 @@ describe('merging shards', () => {
 });
 
 describe('resuming a shard', () => {
-  it('refuses the folder of another shard or version', () => {
+  it('refuses the folder of another shard', () => {
     const folder = writeShard(1);
     expect(() => writeShard(2, { folder })).toThrow('contains shard 1/2, not shard 2/2');
-    expect(() => writeShard(1, { head: { versions: { 'quorum-lab': '0.0.1' } } })).toThrow('another version');
   });
 
   it('works if the shard was killed before it created its tables', () => {
@@ -257,7 +255,6 @@ it.skipIf(process.platform !== 'linux')('a local disk is neither in memory nor m
 
 describe('the shards that a released version stored', () => {
   const stored = path.resolve(import.meta.dirname, '../../golden/shards');
-  const text = readFileSync(path.join(stored, 'crashes.yaml'), 'utf8');
   const copyShard = (index: number): string => {
     const folder = path.join(root, `part-${index}`);
     mkdirSync(folder);
@@ -265,30 +262,18 @@ describe('the shards that a released version stored', () => {
     return folder;
   };
 
-  it('merge into the results of a run in one piece', async () => {
-    const folders = [copyShard(2), copyShard(1)];
-    await merge(folders, path.join(root, 'merged'));
-    const merged = openDatabase(path.join(root, 'merged/results.db'), { readonly: true });
-    const column = (sql: string): unknown[] => merged.prepare(sql).pluck().all();
-    const elections = column(
-      "SELECT round(value, 3) FROM value WHERE measure = 'election' ORDER BY point, trial",
-    );
-    const hosts = column("SELECT machine ->> 'host' FROM origin WHERE point = 0 ORDER BY trial");
-    merged.close();
-    expect(elections).toEqual([141.076, 144.763, 135.701, 135.153, 134.059, 144.342, 135.499, 135.134]);
-    expect(hosts).toEqual(['node-1', 'node-2', 'node-1', 'node-2']);
-  });
-
-  it('are recognized after the scenario was reworded, but accept no more trials', () => {
-    const file = path.join(copyShard(1), 'results.db');
-    const resume = (changed: string): void => {
-      const head = { text: changed, ...describeEnvironment(), shard: { index: 1, count: 2 } };
-      ResultsFile.open(file, parse(changed), head).close();
-    };
-    const reworded = text
-      .replace('A crash', 'One crash')
-      .replace('The leader is killed.', 'Kills the leader.');
-    expect(() => resume(`# A comment.\n${reworded}`)).toThrow('cannot be mixed with new ones');
-    expect(() => resume(reworded.replace('100ms', '200ms'))).toThrow('an earlier version of "');
+  it('open, but do not merge, because the same code may not have made them', () => {
+    const folders = [copyShard(1), copyShard(2)];
+    const read = (folder: string) =>
+      withStoredResults(folder, (saved) => [
+        saved.read(0, 4).map(({ readings }) => readings['election']),
+        [...saved.readMachines(0).values()].map((machine) => JSON.parse(machine).host),
+      ]);
+    const near = (...values: number[]) => values.map((value) => expect.closeTo(value, 2));
+    expect(folders.map(read)).toEqual([
+      [near(141.076, 135.701), ['node-1', 'node-1']],
+      [near(144.763, 135.153), ['node-2', 'node-2']],
+    ]);
+    expect(() => findShards(folders)).toThrow('cannot be merged, because another version');
   });
 });

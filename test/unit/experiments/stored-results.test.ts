@@ -2,7 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { findClaimChanges } from '../../../src-main/experiments/claims/claim-changes.ts';
+import { countClaimTrials, findClaimChanges } from '../../../src-main/experiments/claims/claim-results.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 import { getBuiltInExperimentPath, readExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
@@ -97,13 +97,30 @@ it('tells the window that a built-in experiment has changed', async () => {
   ]);
 });
 
-it('names each change once for all experiments of a claim', () => {
-  const stored = path.join(import.meta.dirname, '../../golden/releases/00fe8b83/experiments');
+it('names each change once for all experiments of a claim, and counts their trials', () => {
+  writeFiles();
+  const stored = path.join(
+    storeResults(study, `asked = json_set(asked, '$.profiles.raft-paper', 'earlier')`),
+    ID,
+  );
   const root = folder.file('claims');
-  for (const [at, part] of ['failover/whole', 'failover/shard-1', 'throughput/shard-1'].entries())
-    cpSync(path.join(stored, part), path.join(root, `crashes.${at}`), { recursive: true });
-  const { changed, corrections } = findClaimChanges(root, 'crashes');
-  expect(changed?.filter(({ name }) => name === 'nomad')).toHaveLength(1);
-  expect(corrections?.measures).toEqual(['throughput']);
+  for (const part of [1, 2]) cpSync(stored, path.join(root, `crashes.${part}`), { recursive: true });
+  expect(findClaimChanges(root, 'crashes')).toEqual({ changed: [{ kind: 'profile', name: 'raft-paper' }] });
+  expect(countClaimTrials(root, [{ claim: { id: 'crashes' } }])).toBe(16);
   expect(findClaimChanges(root, 'crash')).toEqual({});
+
+  const released = path.join(
+    import.meta.dirname,
+    '../../golden/releases/00fe8b83/experiments/throughput/shard-1',
+  );
+  cpSync(released, path.join(root, 'crashes.3'), { recursive: true });
+  expect(findClaimChanges(root, 'crashes').corrections?.measures).toEqual(['throughput']);
+});
+
+it('names the line of the field rows, and the list to read instead', async () => {
+  writeFiles('seed: 1', 'rows: sizes');
+  expect(await callCli('experiment', study)).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/study\.yaml:7:1: .*remove the field "rows", and read "points"/),
+  });
 });

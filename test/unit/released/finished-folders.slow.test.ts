@@ -1,5 +1,5 @@
 /** Repeats the commands with `--out` on the folders that they finished in each release. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import { callCli } from '../../support/call-cli.ts';
 
 type Name = keyof typeof OUT_COMMANDS;
 
-const WARNING = 'Quorum Lab has been corrected since these trials ran';
+const WARNING = 'Another version of Quorum Lab, or an edited one, ran these trials';
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-finished-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -16,15 +16,20 @@ const listReleases = (name: Name): string[] =>
   readdirSync(RELEASES_FOLDER).filter((release) => existsSync(path.join(getOutFolder(release), name)));
 const readJson = (...parts: string[]) => JSON.parse(readFileSync(path.join(...parts), 'utf8'));
 
-/** Repeats a command on a copy of its folder. Later flags replace those of the stored command. */
-async function repeat(release: string, name: Name, ...flags: string[]) {
+function copyFolder(release: string, name: Name): string {
   const out = mkdtempSync(path.join(folder, `${release}-`));
   cpSync(path.join(getOutFolder(release), name), out, { recursive: true });
+  return out;
+}
+
+/** Repeats a command on a copy of its folder. Later flags replace those of the stored command. */
+async function repeat(release: string, name: Name, ...flags: string[]) {
+  const out = copyFolder(release, name);
   return { out, ...(await callCli(...OUT_COMMANDS[name], ...flags, '--out', out)) };
 }
 
 it('has a folder of every release that had the command', () => {
-  const withWhatIf = ['aa1083f2', '517e0098', '4c86a97e'];
+  const withWhatIf = ['aa1083f2', '517e0098', '4c86a97e', '86adb2c8'];
   const all = ['410db25', '543dbc1b', 'ebc2a31f', '00fe8b83', ...withWhatIf];
   expect(listReleases('experiment')).toEqual(expect.arrayContaining(all));
   for (const name of ['what-if', 'what-if-change'] as const)
@@ -34,72 +39,36 @@ it('has a folder of every release that had the command', () => {
 it.each(listReleases('experiment'))('experiment prints the medians of %s', async (release) => {
   const { code, stdout, stderr } = await repeat(release, 'experiment', '--json');
   expect(code, stderr).toBe(0);
-  const { points, corrections } = JSON.parse(stdout);
+  const { points, reuse } = JSON.parse(stdout);
   expect(points.map(({ p50 }) => p50)).toEqual(readJson(getOutFolder(release), MEDIANS_FILE));
-  expect(stderr.includes(WARNING)).toBe(corrections !== undefined);
+  expect([reuse, stderr]).toEqual([{ reused: 4, ran: 0 }, expect.stringContaining(WARNING)]);
 });
 
 describe.each(['what-if', 'what-if-change'] as const)('%s', (name) => {
-  it.each(listReleases(name))('gives the values of %s, and runs no trial', async (release) => {
-    const stored = readJson(getOutFolder(release), name, 'answer.json');
-    const { code, stdout, stderr, out } = await repeat(release, name, '--json');
-    expect(code, stderr).toBe(0);
-    const answer = JSON.parse(stdout);
-    const listValues = ({ baseline, changes }) =>
-      Object.fromEntries([baseline, ...changes].map((row) => [row.name, row.values]));
-    expect(listValues(answer)).toEqual(listValues(stored));
-    expect(answer.recommended).toBe(stored.recommended);
-    expect(stderr).not.toMatch(/\d+ of \d+ trials/);
-    expect(stderr.includes(WARNING)).toBe(answer.corrections !== undefined);
-    if (answer.corrections !== undefined) expect(readJson(out, 'answer.json')).toEqual(stored);
-  });
-});
-
-it('what-if refuses its own folder after an edit of the scenario', async () => {
-  const [file, out] = [path.join(folder, 'crash.yaml'), path.join(folder, 'edited')];
-  const ask = (after: string) => {
-    const steps = [{ after, kill: 'leader' }, { wait: 'leader elected' }, { end: 'run' }];
-    const scenario = {
-      format: 'quorum-lab/scenario',
-      version: 1,
-      title: 'Crash',
-      cluster: { nodes: 3 },
-      steps,
-    };
-    writeFileSync(file, JSON.stringify(scenario));
-    return callCli('what-if', file, '--nodes=5', '--trials=2', '--out', out);
-  };
-  expect((await ask('1s')).code).toBe(0);
-  expect(await ask('2s')).toMatchObject({ code: 2, stdout: '' });
-});
-
-describe('what-if on a folder from before a correction', () => {
-  it('judges fewer trials if asked to, and warns in the text', async () => {
-    const { baseline } = readJson(getOutFolder('517e0098'), 'what-if-change/answer.json');
-    const fewer = JSON.parse((await repeat('517e0098', 'what-if-change', '--trials=2', '--json')).stdout);
-    expect(fewer.trials).toBe(2);
-    expect(baseline.values).toEqual(expect.arrayContaining(fewer.baseline.values));
-    expect(fewer.corrections.reasons.map(({ code }) => code)).not.toContain('other-model');
-    const { stdout } = await repeat('517e0098', 'what-if-change');
-    expect(stdout).toContain('An earlier version computed this answer, which may be wrong');
+  it.each(listReleases(name))('shows the whole answer of %s if only its folder is named', async (release) => {
+    const out = copyFolder(release, name);
+    const { format: _, version: __, ...stored } = readJson(out, 'answer.json');
+    for (const args of [[out], ['--out', out]]) {
+      const { code, stdout, stderr } = await callCli('what-if', ...args, '--json');
+      expect([code, stderr]).toEqual([0, expect.stringContaining(WARNING)]);
+      expect(JSON.parse(stdout)).toMatchObject(stored);
+    }
+    expect((await callCli('what-if', out)).stdout).toContain(WARNING);
   });
 
-  it('says if the earlier version ran other scenarios', async () => {
-    const { stdout } = await repeat('aa1083f2', 'what-if-change');
-    expect(stdout.replaceAll('\n', ' ')).toContain(
-      'The answer may be wrong: it ran other scenarios, so either your input or the lab’s model of it has changed',
-    );
-  });
-
-  it.each(
-    ['aa1083f2', '517e0098'].flatMap((release) =>
-      ['--trials=4', '--nodes=7', '--timers=2'].map((flag) => ({ release, flag })),
-    ),
-  )('refuses to add the trials of $flag to $release', async ({ release, flag }) => {
-    expect(await repeat(release, 'what-if-change', flag)).toMatchObject({
-      code: 2,
-      stdout: '',
-      stderr: expect.stringContaining('Choose another folder with --out.'),
-    });
-  });
+  it.each(listReleases(name))(
+    'refuses any input for the folder of %s, which recorded none',
+    async (release) => {
+      const { out, ...printed } = await repeat(release, name, '--force');
+      expect(printed).toEqual({
+        code: 2,
+        stdout: '',
+        stderr: expect.stringContaining('does not record its input'),
+      });
+      for (const file of ['answer.json', 'results.db'])
+        expect(readFileSync(path.join(out, file))).toEqual(
+          readFileSync(path.join(getOutFolder(release), name, file)),
+        );
+    },
+  );
 });

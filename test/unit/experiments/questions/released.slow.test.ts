@@ -28,6 +28,6 @@ it('keeps an earlier file beside a new question of the same name, and opens but 
   const { signal } = new AbortController();
   await expect(
     runExperimentRequest({ root, order: { id }, signal, begun: () => {}, progress: () => {} }),
-  ).rejects.toThrow('cannot be mixed with new ones');
+  ).rejects.toThrow('cannot be mixed with new trials');
   expect(await queryHandlers.outcome(root, { id })).toMatchObject({ done: 9 });
 });

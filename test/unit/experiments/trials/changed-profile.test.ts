@@ -1,9 +1,8 @@
 /** Tests saved results whose profile has changed since they were written. */
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../../../src-main/consensus/raft/behaviour-options.ts';
 import { ExperimentResultsDatabase } from '../../../../src-main/experiments/results/saved-results.ts';
-import { loadExperimentForReplay } from '../../../../src-main/experiments/results/stored-experiment.ts';
+import { planReplay } from '../../../../src-main/experiments/results/replay-trial.ts';
 import { parseExperiment, type Experiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { chooseResultsFolder } from '../../../../src-main/experiments/trials/results-location.ts';
@@ -42,7 +41,7 @@ function saveResults(point: number, options: object, asked: string): string {
 function loadForReplay(file: string): Experiment {
   const saved = new ExperimentResultsDatabase(file);
   try {
-    return loadExperimentForReplay(saved);
+    return planReplay(saved, undefined).experiment;
   } finally {
     saved.close();
   }
@@ -56,14 +55,6 @@ it('names the profile that has changed, and neither resumes nor replays its tria
   expect(() => loadForReplay(file)).toThrow(change);
 });
 
-it('names the profiles of results from before the behaviour options', () => {
-  const options = { ...DEFAULT_BEHAVIOUR_OPTIONS, overlapPersistence: true };
-  const file = saveResults(1, options, `json_remove(asked, '$.profiles')`);
-  expect(() => ResultsFile.open(file, experiment, HEAD)).toThrow(
-    '(the profiles consul and etcd have changed)',
-  );
-});
-
 it('replays a trial if the change of a profile leaves its options as they were', () => {
   const file = saveResults(0, {}, `json_set(asked, '$.profiles.etcd', 'earlier')`);
   expect(loadForReplay(file).points[2]?.options).toEqual(experiment.points[2]?.options);
@@ -71,5 +62,5 @@ it('replays a trial if the change of a profile leaves its options as they were',
 
 it('blames no profile if only the seed has changed', () => {
   const file = saveResults(0, {}, 'asked');
-  expect(() => ResultsFile.open(file, { ...experiment, seed: 99 }, HEAD)).toThrow('(its file, its seed or');
+  expect(() => ResultsFile.open(file, { ...experiment, seed: 99 }, HEAD)).toThrow('(its file or its seed');
 });

@@ -15,8 +15,8 @@ describe('quorum-lab experiment', () => {
     const { code, stdout, stderr } = await runCli('experiment', 'election-latency', ...few, '--json');
     expect(stderr).toMatch(/leave out p99[^]*100 of 100 trials/);
     expect(code).toBe(0);
-    const report = JSON.parse(stdout) as { ranges: Record<string, unknown>[] };
-    expect(report.ranges.map(({ range }) => range)).toEqual([
+    const report = JSON.parse(stdout) as { points: Record<string, unknown>[] };
+    expect(report.points.map(({ range }) => range)).toEqual([
       '150-150',
       '150-151',
       '150-155',
@@ -28,11 +28,11 @@ describe('quorum-lab experiment', () => {
       '25-50',
       '12-24',
     ]);
-    for (const range of report.ranges)
+    for (const range of report.points)
       expect(Object.keys(range)).toEqual(
         expect.arrayContaining(['trials', 'p10', 'p50', 'p90', 'max', 'mean', 'splitVoteRate', 'ksDistance']),
       );
-    expect(report.ranges[5]).toMatchObject({ trials: 10, censored: 0, failed: 0 });
+    expect(report.points[5]).toMatchObject({ trials: 10, censored: 0, failed: 0 });
     expect(report).toMatchObject({ comparedWith: { range: '150-150' } });
 
     const brief = await callCli('experiment', 'election-latency', ...few);

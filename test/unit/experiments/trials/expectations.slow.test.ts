@@ -25,7 +25,9 @@ function runStudy(body: string, out: string, ...flags: string[]) {
 
 function convertToOlderResults(out: string): void {
   const database = openDatabase(inFolder(`${out}/results.db`));
-  database.exec('ALTER TABLE trial DROP COLUMN safety; ALTER TABLE experiment DROP COLUMN revisions');
+  database.exec(
+    'ALTER TABLE trial DROP COLUMN safety; ALTER TABLE experiment DROP COLUMN revisions; ALTER TABLE experiment DROP COLUMN code; PRAGMA user_version = 1',
+  );
   database.close();
 }
 
@@ -140,7 +142,7 @@ scenario:
   expect(trial.readings['unansweredShare']).toBeCloseTo(0.5, 1);
 });
 
-it('shows an outage in the throughput and beside a latency, and adds no trials to older throughputs', async () => {
+it('shows an outage in the throughput and beside a latency', async () => {
   const body = `measures: [commitLatency, commitLatencyP99, throughput]
 scenario:
   cluster: { nodes: 3, profile: etcd }
@@ -156,10 +158,4 @@ scenario:
   expect(stdout.replaceAll('\n', ' ')).toContain('The trials were not checked for safety.');
   expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
-
-  convertToOlderResults('outage');
-  expect(await runStudy(body, 'outage', '--trials', '3')).toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining('an earlier version'),
-  });
 });

@@ -1,12 +1,11 @@
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runTrialPool } from '../../../../src-main/experiments/trials/worker-pool.ts';
-import { parseExperiment, readExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
+import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { hashExperimentInputs } from '../../../../src-main/experiments/trials/fingerprint.ts';
 import { chooseResultsFolder } from '../../../../src-main/experiments/trials/results-location.ts';
-import { CURRENT_REVISIONS } from '../../../../src-main/experiments/measures/revisions.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../../src-main/experiments/trials/run-experiment.ts';
 import {
@@ -117,10 +116,10 @@ describe('running an experiment', () => {
     const experiment = parseExperiment(file(), text);
     ResultsFile.open(later, experiment, HEAD).close();
     const database = openDatabase(later);
-    database.pragma('user_version = 3');
+    database.pragma('user_version = 4');
     database.close();
     expect(() => ResultsFile.open(later, experiment, HEAD)).toThrow(
-      `${later} was written by a newer version of Quorum Lab (results version 3; this version supports 2). Update Quorum Lab`,
+      `${later} was written by a newer version of Quorum Lab (results version 4; this version supports 3). Update Quorum Lab`,
     );
   });
 });
@@ -132,30 +131,22 @@ it('does not mix trials on in-memory disks with trials on real disks', () => {
   expect(by('simulation', 'memory')).toBe(by('simulation', 'real'));
 });
 
-it('recognizes results from the first release, even if a number was typed as 30.0', async () => {
-  const stored = path.resolve('test/golden/results');
-  const { experiment: asked, text: typed } = readExperiment(path.join(stored, 'heartbeats.yaml'));
-  const out = mkdtempSync(path.join(folder, 'stored-'));
-  const file = path.join(out, 'results.db');
-  copyFileSync(path.join(stored, 'v1.db'), file);
-  expect(() => ResultsFile.open(file, asked, HEAD)).toThrow('the first releases ran or measured clients');
-  // As if no correction affected these trials.
-  const database = openDatabase(file);
-  database.prepare('UPDATE experiment SET revisions = ?').run(JSON.stringify(CURRENT_REVISIONS));
-  database.close();
-  const results = ResultsFile.open(file, asked, { ...HEAD, text: typed });
-  try {
-    const before = results.read(0, 2);
-    expect(before).toHaveLength(2);
-    const more = { ...asked, trials: 3 };
-    expect(await runExperiment({ experiment: more, results, folder: out, threads: 1 })).toBe(true);
-    expect([results.done(0).size, results.done(1).size]).toEqual([3, 3]);
-    expect(results.read(0, 2)).toEqual(before);
-  } finally {
-    results.close();
-  }
-  const slower = parseExperiment(file, typed.replace('30.0', '31.0'));
-  expect(() => ResultsFile.open(file, slower, HEAD)).toThrow('an earlier version of');
+it('resumes after a rewording, and after an edit of the code only if there is no trial yet', async () => {
+  const root = path.join(folder, 'edits');
+  const stored = path.join(root, 'first', 'results.db');
+  const editCode = () => openDatabase(stored).exec(`UPDATE experiment SET code = 'other'`).close();
+  ResultsFile.open(stored, experiment(), HEAD).close();
+  editCode();
+  const reworded = parseExperiment(file(), text.replace('  cluster:', '  title: One crash\n  cluster:'));
+  const results = ResultsFile.open(stored, reworded, HEAD);
+  results.add([await runSimulatedTrial(reworded, { point: 0, number: 1 })]);
+  results.close();
+  expect(chooseResultsFolder(root, experiment()).folder).toBe(path.dirname(stored));
+  editCode();
+  expect(() => ResultsFile.open(stored, experiment(), HEAD)).toThrow('cannot be mixed with new trials');
+  expect(chooseResultsFolder(root, experiment()).leftBehind?.change).toBe(
+    'the code of Quorum Lab has changed',
+  );
 });
 
 it('finds an interrupted run again, and reports it if it cannot be resumed', () => {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { ExperimentResultsDatabase } from '../../../../src-main/experiments/results/saved-results.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { addRuleVerdicts } from '../../../../src-main/experiments/trials/rule-checks.ts';
@@ -29,23 +30,18 @@ it('keeps expectations with a colon whole, also in a file that has only their se
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const file = path.join(folder, 'results.db');
   const experiment = parseExperiment('test.yaml', text, null);
-  const addTrial = async (number: number) => {
-    const trial = await runSimulatedTrial(experiment, { point: 0, number });
-    const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    results.add([addRuleVerdicts(trial, [{ id: 'election-safety', verdict: 'violated' }])]);
-    const stored = results.read(0, number);
-    results.close();
-    return stored;
-  };
-  const [written] = await addTrial(1);
-  const database = openDatabase(file);
-  database.exec('ALTER TABLE trial DROP COLUMN unmet_details');
-  database.close();
-  const [older, newer] = await addTrial(2);
-  expect(newer?.unmet).toMatchObject([
+  const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
+  const trial = await runSimulatedTrial(experiment, { point: 0, number: 1 });
+  results.add([addRuleVerdicts(trial, [{ id: 'election-safety', verdict: 'violated' }])]);
+  const [written] = results.read(0, 1);
+  results.close();
+  expect(written?.unmet).toMatchObject([
     { text: 'the read of x returns "owner: b"' },
     { text: 'the read of x returns "owner: c"' },
     { rule: 'election-safety' },
   ]);
-  expect(older?.unmet).toEqual(written?.unmet);
+  openDatabase(file).exec('ALTER TABLE trial DROP COLUMN unmet_details; PRAGMA user_version = 1').close();
+  const older = new ExperimentResultsDatabase(file);
+  onTestFinished(() => older.close());
+  expect(older.read(0, 1)[0]?.unmet).toEqual(written?.unmet);
 });

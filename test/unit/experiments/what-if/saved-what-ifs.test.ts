@@ -1,8 +1,8 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { describeCorrections } from '../../../../src-main/experiments/model/result-changes.ts';
 import { readWhatIfs, saveWhatIf } from '../../../../src-main/experiments/what-if/saved-what-ifs.ts';
-import { describeOutdatedAnswer } from '../../../../src-main/explain/summary-layout/what-if-table.ts';
 import { renderWhatIf } from '../../../../src-main/report/html/report-what-if.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
@@ -16,7 +16,7 @@ it('reads version 1 whole, for its own run only, and keeps one result for each q
   const trace = path.join(folder.path, 'run.qlab');
   copyFileSync(SAMPLE, path.join(folder.path, 'what-if.json'));
   const corrections = expect.objectContaining({ measures: ['unavailable'] });
-  expect(readWhatIfs(trace, runId)).toEqual(
+  expect(readWhatIfs(trace, runId)).toMatchObject(
     saved.map((one) => ({ ...one, result: { ...one.result, corrections } })),
   );
   expect(parseScenario('saved', saved[0].scenarios[0].text).cluster.nodes).toBe(3);
@@ -29,28 +29,21 @@ it('reads version 1 whole, for its own run only, and keeps one result for each q
   ]);
 });
 
-it('marks an answer that a later correction can affect, until it is computed again', () => {
+it('marks an answer that other code computed, until it is computed again', () => {
   const trace = path.join(folder.path, 'run.qlab');
-  const result = { ...saved[0].result, inputs: null };
-  const text = `format: quorum-lab/scenario
-version: 1
-title: Slow links
-cluster: { nodes: 3 }
-workload: { perSecond: 100 }
-steps: [{ delay: { on: all, by: 100ms } }]`;
-  const answer = { result, scenarios: [{ name: 'baseline', text, names: {} }] };
+  const [answer] = saved;
   const stored = { format: 'quorum-lab/what-if', version: 1, runId, saved: [answer] };
   const listWarnings = (): unknown[] =>
-    readWhatIfs(trace, runId).map((one) => describeOutdatedAnswer(one.result));
+    readWhatIfs(trace, runId).map((one) => describeCorrections(one.result));
   writeFileSync(path.join(folder.path, 'what-if.json'), JSON.stringify(stored));
-  saveWhatIf(trace, runId, { ...answer, result: { ...result, isCustom: true } });
-  expect(listWarnings()).toEqual([undefined, expect.stringContaining('too few clients')]);
+  saveWhatIf(trace, runId, { ...answer, result: { ...answer.result, isCustom: true } });
+  expect(listWarnings()).toEqual([undefined, expect.stringContaining('Another version')]);
   saveWhatIf(trace, runId, answer);
   expect(listWarnings()).toEqual([undefined, undefined]);
 });
 
 it('keeps the name of a member as text in a report', () => {
-  expect(renderWhatIf({ ...saved[0].result, summary: ['<img> crashed.'] }).text).toContain(
+  expect(renderWhatIf({ ...saved[0].result, changes: [], summary: ['<img> crashed.'] }).text).toContain(
     '&lt;img&gt; crashed.',
   );
 });
