@@ -1,21 +1,31 @@
 /** A few seeds of `npm run campaign -- outages`. */
 import { expect, it } from 'vitest';
 import { FAULT_SCHEMAS } from '../../../src-main/scenarios/language/faults.ts';
-import { generateEpisode, listDecoys, listSevereFaults, toScenario } from '../../outages/generate-episode.ts';
+import {
+  EPISODE_KINDS,
+  generateEpisode,
+  listDecoys,
+  listSevereFaults,
+  toScenario,
+} from '../../outages/generate-episode.ts';
 import { findFalseOutage } from '../../outages/healthy-runs.ts';
 import { judgeEpisode } from '../../outages/judge-episode.ts';
 import { judgeScriptedWrites } from '../../outages/scripted-writes.ts';
 import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
 import { Random } from '../../twins/random.ts';
 
-it.each([
-  ['plain', 2],
-  ['filters', 1],
-  ['membership', 2],
-] as const)('the diagnosis of an episode of the kind %s agrees with the experiment', async (kind, seed) => {
-  const judgement = await judgeEpisode(await generateEpisode(seed, kind));
-  expect(judgement).toEqual({ hasOutage: true });
-});
+it.each(EPISODE_KINDS)(
+  'the diagnosis of an episode of the kind %s agrees with the experiment',
+  async (kind) => {
+    // A new type of fault changes what each seed draws, so judge episodes until one has an outage.
+    for (let seed = 1; seed <= 10; seed++) {
+      const { hasOutage, ...mistakes } = await judgeEpisode(await generateEpisode(seed, kind));
+      expect(mistakes, `seed ${seed}`).toEqual({});
+      if (hasOutage) return;
+    }
+    expect.unreachable('no episode had an outage');
+  },
+);
 
 it.each([2, 4, 8])('healthy run %i has no outage', async (seed) => {
   expect(await findFalseOutage(seed)).toBeUndefined();
