@@ -57,11 +57,6 @@ export const DEFAULT_BEHAVIOUR_OPTIONS: BehaviourOptions = {
 
 export const SYNCS_PER_WRITE_MAX = 20;
 
-/** True if `name` is one of these options and `value` is its default. */
-export function isDefaultBehaviour(name: string, value: unknown): boolean {
-  return Object.entries(DEFAULT_BEHAVIOUR_OPTIONS).some(([one, usual]) => one === name && usual === value);
-}
-
 type Options = BehaviourOptions & ReplicationOptions;
 
 /** Keeps a quotient that should be whole from being rounded down by a floating-point error. */
