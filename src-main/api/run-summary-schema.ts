@@ -21,7 +21,7 @@ export const savedRunSummarySchema = z.object({
   findings: z.number().optional(),
   /** For a run with many Raft groups: their number, all their nodes, the one in the trace, and how many have violations. */
   groups: z
-    .object({ count: z.number(), nodes: z.number().optional(), selected: z.number(), violated: z.number() })
+    .object({ count: z.number(), nodes: z.number(), selected: z.number(), violated: z.number() })
     .optional(),
   /** The run and time that this run was forked from. */
   forkedFrom: z.object({ runId: z.string(), title: z.string(), atNs: z.number() }).optional(),

@@ -43,11 +43,6 @@ export function describePastFailure(error: unknown): string {
   return explainFullDisk(error)?.pastReason ?? toError(error).message;
 }
 
-/** Rewords a stop reason that an earlier release stored without `pastReason`. The pattern describes stored files. */
-export function omitLegacyRemedy(reason: string): string {
-  return reason.replace(/^The (disk that holds .*) is full: .*/s, 'the $1 was full');
-}
-
 export function describeHowToFreeSpace(folder: string): string {
   return isInFolder(folder, getDataFolder())
     ? `free up space in Settings or with "${formatCliCommand('runs --free')}"`

@@ -3,6 +3,8 @@
  * writes its events).
  */
 import { markCaughtUp, markRecovering } from './catch-up.ts';
+import { convertStoredEvents } from './migrate/convert-events.ts';
+import { convertRun } from './migrate/convert-run.ts';
 import { RECORDER_EXITED_REASON } from './reader/status.ts';
 import { TraceRecording } from './recorder/recording.ts';
 import { openDatabase } from './sqlite.ts';
@@ -24,6 +26,11 @@ export async function recoverFromSpools(
   try {
     markRecovering(traceFile);
     await recording.drain(progress);
+    // An earlier version may have written the spools, even if the trace has been migrated since.
+    recording.change((database) => {
+      convertStoredEvents(database);
+      convertRun(database);
+    });
     await recording.close('truncated', reason);
   } finally {
     markCaughtUp(traceFile);

@@ -86,7 +86,8 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   'stored data': {
     files: `src-main/trace/migrate src-main/lab/runs src-main/lab/storage test/golden/releases
       test/golden/traces src-main/experiments/results`,
-    tests: 'cluster/released-data unit/lab/sample unit/exercises/draft/released-drafts unit/released',
+    tests: `cluster/released-data unit/lab/sample unit/exercises/draft/released-drafts unit/released
+      unit/trace/killed-migration`,
   },
   'external traces': {
     files: 'src-main/trace-tasks src-main/lab/traces',

@@ -118,6 +118,7 @@ export const HEAVY = [
   'simulation/same-client',
   'systems/program/raft-reader',
   'text/edit-yaml',
+  'trace/conversions',
   'trace/elections/rounds',
   'trace/empty-text',
   'trace/format',

@@ -14,10 +14,5 @@ export function describeWritesOnNoDisk(count: number, firstOperation: string): s
 export function countLostWrites(rules: readonly RuleVerdict[]): number | null {
   const rule = rules.find(({ id }) => id === NO_LOST_WRITES);
   const ofDisks = rule?.findings.find(({ origin }) => origin === 'disks');
-  return rule?.lostWrites || ofDisks?.lostWrites || parseStoredCount(ofDisks?.text ?? '') || null;
-}
-
-/** Traces up to version 11 have the count only in the finding's text. The pattern describes those files. */
-function parseStoredCount(text: string): number {
-  return Number(/^At the end of the run, no disk holds (\d+) /.exec(text)?.[1]);
+  return rule?.lostWrites || ofDisks?.lostWrites || null;
 }

@@ -11,39 +11,25 @@ import { readCoverageTable } from '../../trace/coverage-rows.ts';
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
 
-/** The calls that earlier versions of this app imported as plain writes, with the call's name as the key. */
-const OTHERS = [
-  'txn',
-  'add',
-  'append',
-  'acquire',
-  'release',
-  'lock',
-  'unlock',
-  'enqueue',
-  'dequeue',
-  'send',
-  'recv',
-];
-
 /** Thrown when a trace lacks the data needed to check its client history. */
 export class MissingCallsError extends Error {}
 
 /**
- * Returns the calls of an imported history. Returns undefined for runs that this app recorded, and for
- * register histories that an earlier version of it imported.
+ * Returns the calls of an imported history. Returns undefined if the trace has only the operations on its registers.
  *
- * @throws MissingCallsError if an earlier version imported the trace and discarded the calls.
+ * @throws MissingCallsError if the import discarded the calls.
  * @throws Error with a message for the user if there is nothing to check.
  */
 export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall[] | undefined {
   const coverage = readCoverageTable(database);
   if (!hasImportedHistory(coverage)) return undefined;
+  if (coverage.clients === 'partial')
+    throw new MissingCallsError('This trace lacks the values of its calls. Import the history again.');
   const open = new Map<string, Invoke>();
   const calls: HistoryCall[] = [];
   for (const event of readEventsOfKinds(database, new Set(['invoke', 'complete']))) {
     if (event.kind === 'invoke') {
-      if (event.written === undefined) return ofEarlierVersion(database);
+      if (event.written === undefined) return undefined;
       if (event.stale === true) continue;
       open.set(event.operation, event);
     } else if (event.kind === 'complete') {
@@ -60,18 +46,6 @@ export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall
     throw isClientHistory(coverage) ? new Error(message) : new MissingCallsError(message);
   }
   return calls.sort((a, b) => a.invoked - b.invoked);
-}
-
-function ofEarlierVersion(database: SqliteDatabase): undefined {
-  const marks = OTHERS.map(() => '?').join(', ');
-  const other = database
-    .prepare(`SELECT op_key FROM operation WHERE call = 'put' AND op_key IN (${marks}) LIMIT 1`)
-    .pluck()
-    .get(...OTHERS) as string | undefined;
-  if (other !== undefined)
-    throw new MissingCallsError(
-      `This trace was imported by an earlier version, which did not keep the data needed to check ${other} calls. Import the history again.`,
-    );
 }
 
 function callOf(invoke: Invoke, end: Complete | undefined): HistoryCall {

@@ -30,14 +30,12 @@ export function readRecordedVerdicts(trace: TraceConnection): { rules: RuleVerdi
         // A `verdict` event has no field for the code.
         ...(status.reason?.startsWith(OUTSIDE_CHANGE_REASON) && { reasonCode: 'outside-change' }),
         ...status,
-        // Earlier versions could count several violations for one check.
-        checked: Math.max(status.checked, status.violations),
       }),
     ),
   };
 }
 
-/** Infers `isBeyondCoverage` for a verdict that was recorded without it. */
+/** Infers `isBeyondCoverage` from the coverage, because a `verdict` event does not have it for every check. */
 function isUnobservable({ rule, verdict, checked }: RecordedRuleStatus, coverage: Coverage): boolean {
   const id = ([...RULE_IDS, LINEARIZABILITY_CHECK_ID] as const).find((known) => known === rule);
   if (verdict !== 'unknown' || id === undefined) return false;

@@ -1,12 +1,11 @@
 /** Imports Quorum Lab's native NDJSON format without loss. See {@link writeNativeFormat}. */
-import { mayHaveTermsGuessedByImporter, isTermAssumed } from '../../trace/migrate/assumed-terms.ts';
+import { convertExportedEvent } from '../../trace/migrate/convert-events.ts';
+import { inferCoverageFromRunHeader } from '../../trace/migrate/infer-coverage.ts';
 import { readCoverage } from '../../trace/model/coverage/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../../trace/model/events.ts';
-import { inferCoverageFromRunHeader } from '../../trace/model/coverage/format-coverage.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { parseGroupOverview } from '../../trace/model/group-schema.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
-import { withReasonCode } from '../../trace/model/legacy-reasons.ts';
 import { EVENT_FIELD_SCHEMAS } from '../../formats/events/event-field-schemas.ts';
 import { validateFields, isEventId } from '../../formats/events/field-schema.ts';
 import {
@@ -44,15 +43,12 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
   let header: NativeHeader | undefined;
   let overview: GroupOverview | undefined;
   let ended = false;
-  let marksTerms = false;
   const noted: { table: AnnotationTable; row: AnnotationRow }[] = [];
   for (const line of lines) {
     const fields = parseJsonLine(file, line, EXPORT_AGAIN);
     if (ended) throw createLineError(file, line.number, 'found data after the end marker', EXPORT_AGAIN);
-    if (header === undefined) {
-      header = readHeader(file, line, fields);
-      marksTerms = header.run.coverage === undefined && mayHaveTermsGuessedByImporter(header.run);
-    } else if ('event' in fields) takeEvent(job, line, fields, marksTerms);
+    if (header === undefined) header = readHeader(file, line, fields);
+    else if ('event' in fields) takeEvent(job, line, fields, header);
     else if ('table' in fields) {
       if (noted.length >= NOTED_ROWS_MAX)
         throw createLineError(
@@ -124,13 +120,13 @@ function readHeader(file: string, { number }: NumberedLine, fields: JsonFields):
   );
 }
 
-/**
- * Validates an event and writes it to the spools (temporary event files) from which the trace is built.
- *
- * @param marksTerms True if the file is an older export of a trace that was imported from server logs. Such a
- *   file does not flag the Raft terms that the importer guessed, so this function flags them.
- */
-function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields, marksTerms: boolean): void {
+/** Validates an event and writes it to the spools (temporary event files) from which the trace is built. */
+function takeEvent(
+  job: ImportJob,
+  { number }: NumberedLine,
+  fields: JsonFields,
+  { run }: NativeHeader,
+): void {
   const { id, atNs, step, cause, event } = fields;
   const flaw =
     (isEventId(id) ? undefined : 'id must be an event id, such as n1/1/7') ??
@@ -142,8 +138,6 @@ function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields,
   const [source = '', incarnation, seq] = (id as string).split('/');
   const head = { source, incarnation: Number(incarnation), seq: Number(seq) };
   const payload = event as Pick<Gap, 'kind'> & Partial<Gap>;
-  const coded = withReasonCode(event as EventPayload, source);
-  const isAssumed = marksTerms && isTermAssumed(coded, source);
   try {
     if (payload.kind === 'gap' && source === 'recorder') {
       const { of, ofIncarnation, fromSeq, toSeq } = event as Gap;
@@ -154,7 +148,7 @@ function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields,
       atNs: atNs as number,
       step: step as number,
       cause: (cause as string | undefined) ?? null,
-      json: JSON.stringify(isAssumed ? { ...coded, termAssumed: true } : coded),
+      json: JSON.stringify(convertExportedEvent(event as EventPayload, source, run)),
     });
   } catch (error) {
     if (error instanceof SpoolReplayError)

@@ -127,7 +127,7 @@ export function describeRoundDetail(
   const startsNs = candidacies.map(({ startedNs }) => startedNs);
   const spreadNs = Math.max(...startsNs) - Math.min(...startsNs);
   const quoted = leading.votes.find((vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode);
-  const quote = quoted?.reason && `${quoted.voter}: “${words.reason(quoted.reason)}”`;
+  const quote = quoted?.reason && `${quoted.voter}: “${quoted.reason}”`;
   if (outcome === 'split' || outcome === 'won') {
     // The clocks of different servers cannot time the starts.
     if (hasServerClocks(coverage)) return quote ?? '';

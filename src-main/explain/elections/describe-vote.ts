@@ -17,7 +17,7 @@ export function describeVote(vote: Vote, candidate: NodeId, words: ProtocolVocab
   return {
     text,
     tone: status === 'granted' || status === 'refused' ? status : 'quiet',
-    title: `${sentence}.${reason ? ` Recorded reason: “${words.reason(reason)}”` : ''}`,
+    title: `${sentence}.${reason ? ` Recorded reason: “${reason}”` : ''}`,
     message,
   };
 }

@@ -42,10 +42,7 @@ export async function loadBallotHappenings(source: NarrationSource): Promise<Hap
     const alike = refusals.filter(
       ({ term, what, reason }) => term === refusal.term && what === refusal.what && reason === refusal.reason,
     );
-    text = joinSentences(
-      progress,
-      describeRefusals(alike, `rejected ${refusal.peer}'s ${refusal.what}`, source),
-    );
+    text = joinSentences(progress, describeRefusals(alike, `rejected ${refusal.peer}'s ${refusal.what}`));
   } else if (preempted && findProposal(events, highest.ballot) === undefined)
     text = joinSentences(describePreemption(source, preempted, events), progress);
   return [

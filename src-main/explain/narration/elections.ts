@@ -85,7 +85,7 @@ async function loadCandidacy(
   const text = joinSentences(
     brief,
     describeVotes(votes, candidates, isPre ? 'agreed' : isPaxos(source) ? 'promised' : null),
-    describeRefusals(refusals, isPaxos(source) ? 'rejected it' : 'refused', source),
+    describeRefusals(refusals, isPaxos(source) ? 'rejected it' : 'refused'),
     isSplit(source, votes, candidates) && 'The vote was split.',
   );
   const faultNs = Math.max(0, ...state.faults.map(({ startedNs }) => startedNs));
@@ -177,10 +177,7 @@ async function loadWin(source: NarrationSource, roles: readonly RoleEvent[]): Pr
   const became = `became the leader of ${words.named(term)}`;
   const adoption = describeAdoption(source, won);
   const own = refusals.filter((one) => one.peer === leader && one.term === term);
-  const rest = joinSentences(
-    describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused', source),
-    adoption,
-  );
+  const rest = joinSentences(describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused'), adoption);
   return {
     topic: 'elected',
     subject: term,
@@ -220,6 +217,6 @@ async function loadStepDown(source: NarrationSource, roles: readonly RoleEvent[]
   const why =
     cause?.kind === 'deliver' && ledTerm !== undefined && cause.term > ledTerm
       ? ` when it learned of ${words.named(cause.term)}`
-      : `: ${formatReason(reason, words)}`;
+      : `: ${formatReason(reason)}`;
   return { topic: 'step-down', subject: atNs, atNs, text: `${node} stepped down${why}.` };
 }

@@ -75,8 +75,8 @@ export function formatNodes(nodes: readonly NodeId[]): string {
 }
 
 /** Adds the subject that some recorded reasons lack, such as `has not heard from a quorum`. */
-export function formatReason(reason: string, words: ProtocolVocabulary, subject = 'it'): string {
-  return words.reason(reason).replace(/^(?:has |(?=heard |already ))/, `${subject} had `);
+export function formatReason(reason: string, subject = 'it'): string {
+  return reason.replace(/^(?:has |(?=heard |already ))/, `${subject} had `);
 }
 
 export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {

@@ -28,11 +28,7 @@ export async function loadRefusals(
 }
 
 /** Returns one sentence per reason, such as `n2 and n3 refused, because their logs were newer.` */
-export function describeRefusals(
-  refusals: readonly Refusal[],
-  verb: string,
-  { words }: NarrationSource,
-): string {
+export function describeRefusals(refusals: readonly Refusal[], verb: string): string {
   // Reasons that differ only in a measured time, as those of leader stickiness do, count as one.
   const groups = Map.groupBy(
     refusals,
@@ -44,7 +40,7 @@ export function describeRefusals(
     const refused = `${formatNodes(nodes)} ${verb}`;
     if (reasonCode === 'log-behind')
       return `${refused}, because ${nodes.length === 1 ? 'its log was' : 'their logs were'} more up to date.`;
-    return `${refused}: ${formatReason(reason, words, nodes.length === 1 ? 'it' : 'they')}.`;
+    return `${refused}: ${formatReason(reason, nodes.length === 1 ? 'it' : 'they')}.`;
   });
   return sentences.join(' ');
 }

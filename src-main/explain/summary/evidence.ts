@@ -113,7 +113,7 @@ function isCandidacy(event: TraceEvent): boolean {
   return event.kind === 'role' && (event.to === 'candidate' || event.to === 'pre-candidate');
 }
 
-/** True for an inferred stall, and for a burst of warnings that an earlier version recorded after its end. */
+/** True for an inferred stall, and for a burst of warnings whose event follows its first line. */
 function isDatedLate(event: TraceEvent): boolean {
   if (event.kind === 'complaint') return getWarningInterval(event).toNs - event.forNs < event.atNs;
   return event.kind === 'process-paused' && event.via === 'derived';

@@ -23,22 +23,21 @@ export function describeBallotOutcome({ end, by, value }: BallotRow, { number }:
 export function describeBallotHistory(row: BallotRow, words: ProtocolVocabulary): string {
   const { proposer, slot, end, by, pauseMs, value, begunNs, endedNs, reason } = row;
   const took = endedNs === null ? '' : ` after ${formatDuration(endedNs - begunNs)}`;
-  const why = words.reason(reason);
   const proposed =
     value === null
       ? `${proposer} requested promises for slot ${slot}`
-      : `${proposer} proposed ${value.command ?? 'a value'} for slot ${slot} (${words.reason(value.reason)})`;
+      : `${proposer} proposed ${value.command ?? 'a value'} for slot ${slot} (${value.reason})`;
   switch (end) {
     case 'chosen':
-      return `${proposed}; it was chosen${took}: ${why}.`;
+      return `${proposed}; it was chosen${took}: ${reason}.`;
     case 'outbid': {
       const then = pauseMs > 0 ? `backed off for ${formatMilliseconds(pauseMs)}` : 'retried immediately';
-      return `${proposed}; it was preempted by ${by === null ? 'a higher ballot' : words.number(by)}${took} (${why}) and ${then}.`;
+      return `${proposed}; it was preempted by ${by === null ? 'a higher ballot' : words.number(by)}${took} (${reason}) and ${then}.`;
     }
     case 'given-up':
-      return `${proposed}, and abandoned the ballot${took}: ${why}.`;
+      return `${proposed}, and abandoned the ballot${took}: ${reason}.`;
     case 'died':
-      return `${proposed}; ${why}${took}.`;
+      return `${proposed}; ${reason}${took}.`;
     case null:
       return `${proposed}; the ballot is still in progress.`;
   }

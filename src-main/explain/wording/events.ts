@@ -110,7 +110,8 @@ function fieldLabel(name: string): string {
 
 function formatValue(name: string, value: unknown, words: ProtocolVocabulary): string {
   if (value === null) return 'none';
-  if (typeof value === 'string' && name === 'reason') return words.reason(value);
+  if (typeof value === 'string' && name === 'reason')
+    return value.replace('applied index', words.appliedIndex);
   if (typeof value === 'number' && (name === 'deadlineNs' || name === 'stopsAtNs'))
     return formatEventTimestamp(value);
   if (typeof value === 'number' && name.endsWith('Ns')) return formatDuration(value);

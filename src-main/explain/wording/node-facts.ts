@@ -68,7 +68,7 @@ export function listNodeDetails(
     ]);
   if (!node.error || failed) return facts;
   if (node.refusedLogs === undefined)
-    facts.push(['last rejection', `${words.reason(node.error)} (by this node or by a peer)`]);
+    facts.push(['last rejection', `${node.error} (by this node or by a peer)`]);
   else {
     const { candidate, voter } = node.refusedLogs;
     const why = `the candidate's log ended at entry ${candidate.index} (term ${candidate.term}), but this node's ended at entry ${voter.index} (term ${voter.term})`;

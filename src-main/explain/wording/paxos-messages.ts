@@ -102,7 +102,7 @@ export function explainPaxosMessage(
   if (refusal?.event.kind === 'refuse' && !isRejectionByPeer(refusal.event, message.type))
     return {
       title: 'Why it was rejected',
-      text: `${to} rejected it: ${words.reason(refusal.event.reason)}.`,
+      text: `${to} rejected it: ${refusal.event.reason}.`,
       sections: ['2.2'],
     };
   return explainContent(message, words);
@@ -140,7 +140,7 @@ function explainContent(
       const reason = readStringField(body, 'reason');
       return {
         title: 'Why it was rejected',
-        text: `${from} rejected the request${reason ? `: ${words.reason(reason)}` : ''}. ${to} now knows which ballot it has to exceed.`,
+        text: `${from} rejected the request${reason ? `: ${reason}` : ''}. ${to} now knows which ballot it has to exceed.`,
         sections: ['2.2'],
       };
     }
@@ -196,10 +196,7 @@ function explainContent(
       const index = readNumberField(body, 'index');
       const reason = readStringField(body, 'reason');
       return index === undefined
-        ? says(
-            `${from} cannot confirm which slots are chosen${reason ? `: ${words.reason(reason)}` : ''}.`,
-            '3',
-          )
+        ? says(`${from} cannot confirm which slots are chosen${reason ? `: ${reason}` : ''}.`, '3')
         : says(`${to} may serve its reads once it has applied slot ${formatCount(index)}.`, '3');
     }
     default:

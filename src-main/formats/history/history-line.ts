@@ -1,5 +1,4 @@
 /** One operation of a history, independent of the tool and format that recorded it. */
-import { isLegacyCasMismatch } from '../../trace/model/legacy-reasons.ts';
 import { toCanonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { createLineError } from '../files/json-line.ts';
@@ -36,6 +35,8 @@ const VALUE_RETURNING_CALLS: ReadonlySet<string> = new Set(['read', 'get', 'r', 
  * error.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
+/** Matches `k holds "1", not "2"`, the same error in histories that early releases exported. */
+const HOLDS_OTHER_VALUE = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
 
 /**
  * True if a compare-and-set failed because the current value did not match. Jepsen's log shows this as
@@ -45,7 +46,7 @@ const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b
 export function isCasMismatch({ type, f, value, error }: HistoryOp): boolean {
   const reason = value instanceof EdnKeyword ? value.name : error;
   if (type !== 'fail' || f !== 'cas') return false;
-  return reason === undefined || MISMATCH.test(reason) || isLegacyCasMismatch(reason);
+  return reason === undefined || MISMATCH.test(reason) || HOLDS_OTHER_VALUE.test(reason);
 }
 
 /**

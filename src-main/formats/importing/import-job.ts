@@ -9,6 +9,7 @@ import type { GroupChoice } from '../model/exchange-formats.ts';
 import type { GivenName, NameRequest } from '../model/given-names.ts';
 import { markImported } from '../../trace/coverage-rows.ts';
 import { storeGroupOverview } from '../../trace/group-rows.ts';
+import { convertRun } from '../../trace/migrate/convert-run.ts';
 import { correctStoredLogs, eraseOldLogTexts } from '../../trace/migrate/stored-logs.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -113,15 +114,17 @@ function makeFolder(folder: string): void {
 
 function completeTrace(file: string, { noted, exportVersion }: ImportedRun): void {
   // Such an export is from a trace before version 13.
-  const isUnmasked = exportVersion !== undefined && exportVersion < 4;
+  const isOld = exportVersion !== undefined && exportVersion < 4;
   const database = openDatabase(file);
   try {
     database.transaction(() => {
       for (const { table, row } of noted) insertRow(database, table, row);
       if (exportVersion !== undefined) markImported(database);
-      if (isUnmasked) correctStoredLogs(database);
+      if (!isOld) return;
+      convertRun(database);
+      correctStoredLogs(database);
     })();
-    if (isUnmasked) eraseOldLogTexts(database);
+    if (isOld) eraseOldLogTexts(database);
   } finally {
     database.close();
   }

@@ -43,9 +43,9 @@ const catalogueSchema = z.object({
       pastReason: z.string().optional(),
       /**
        * The cached summary of the run. It is valid as long as the trace file has the size and modification
-       * time stored with it.
+       * time stored with it. One in another form is dropped, and is read from the trace again.
        */
-      summary: printSchema.extend({ value: savedRunSummarySchema }).optional(),
+      summary: printSchema.extend({ value: savedRunSummarySchema }).optional().catch(undefined),
     }),
   ),
 });
@@ -192,7 +192,7 @@ export class RunCatalogue {
     }
     // Keep the unreadable file, because it may contain titles that the user wants to recover.
     if (runs === undefined) renamePath(this.#file, `${this.#file}.${Date.now()}.unread`);
-    this.#runs = new Map(Object.entries(runs ?? {}));
+    this.#runs = new Map(Object.entries(runs ?? {}).map(([runId, run]) => [runId, addPastReason(run)]));
     this.#read = now;
   }
 
@@ -229,6 +229,12 @@ function read(file: string): Runs | 'of a later lab' | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Converts an entry that an earlier release stored without `pastReason`. The pattern describes stored files. */
+function addPastReason(run: Runs[string]): Runs[string] {
+  const disk = /^The (disk that holds .*) is full: /s.exec(run.stopReason ?? '')?.[1];
+  return disk === undefined ? run : { pastReason: `the ${disk} was full`, ...run };
 }
 
 export function readFileSizeAndMtime(file: string): FileFingerprint | undefined {

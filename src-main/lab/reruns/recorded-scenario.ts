@@ -1,6 +1,5 @@
 /** Converts the commands of a recorded run to a scenario. */
 import { isProtocolId, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
-import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
 import { GIVEN_LOGS_OPTIONS } from '../../scenarios/language/given-logs-field.ts';
 import { splitOptionsByProtocolSupport, omitDefaultOptions } from '../../scenarios/options.ts';
 import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
@@ -77,10 +76,7 @@ export async function readRecordedRun(
   const system = instead?.system ?? readSystem(info.system?.id);
   const { bug } = info.options as { readonly bug?: string };
   const profile = readProfile(info.profile, by ?? (isProtocolId(info.protocol) ? info.protocol : undefined));
-  // A run from before the behaviour options existed must not get them from today's profile.
-  const recorded =
-    info.protocol === 'raft' ? { ...DEFAULT_BEHAVIOUR_OPTIONS, ...info.options } : info.options;
-  const known = by === undefined ? recorded : splitOptionsByProtocolSupport(recorded, by).known;
+  const known = by === undefined ? info.options : splitOptionsByProtocolSupport(info.options, by).known;
   const options = Object.fromEntries(
     Object.entries(known).filter(([name]) => system.settableOptions?.includes(name) !== false),
   );

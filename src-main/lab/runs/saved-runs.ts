@@ -32,7 +32,7 @@ import { readScenarioVerdict } from './scenario-verdict.ts';
 import { VerificationQueue } from '../traces/verifications.ts';
 import { getTitleFilePath, getTraceFilePath, hasSpools } from './run-folder.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
-import { describeTaskError, ignoreFullDisk, omitLegacyRemedy } from '../../runtime/full-disk.ts';
+import { describeTaskError, ignoreFullDisk } from '../../runtime/full-disk.ts';
 import { moveRunToTrash } from '../files/trash.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
@@ -172,8 +172,7 @@ export class SavedRuns {
   async summary(runId: RunId): Promise<RunSummary> {
     const file = this.fileOf(runId);
     const known = this.#catalogue.summary(runId, file);
-    // Older versions did not store the size of a cluster with many groups.
-    if (known && (!known.groups || known.groups.nodes !== undefined)) return this.#withStatus(known);
+    if (known) return this.#withStatus(known);
     try {
       const summary = summarizeRun(await this.query(runId, 'info', {}));
       if (summary.status !== 'recording') this.#catalogue.remember(summary, file);
@@ -480,7 +479,7 @@ export class SavedRuns {
       return {
         ...summary,
         ...(verdict && { verdict }),
-        ...(isRecovered && { stopReason: this.#catalogue.pastReason(runId) ?? omitLegacyRemedy(stopReason) }),
+        ...(isRecovered && { stopReason: this.#catalogue.pastReason(runId) ?? stopReason }),
       };
     }
     const noted = summary.status === 'recording' ? { ...summary, error: STILL_RECORDED } : summary;

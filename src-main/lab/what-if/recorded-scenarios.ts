@@ -2,7 +2,6 @@
 import { isIdleFault } from '../../api/index.ts';
 import type { Incident, Nanoseconds, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { parseProtocolId } from '../../consensus/protocols.ts';
-import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
 import { NoModelError, type ModelScenario } from '../../experiments/what-if/incident-model.ts';
 import { readDraft, toYaml, type ScenarioDraft } from '../../experiments/what-if/scenario-draft.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -58,12 +57,7 @@ export async function listRecordedScenarios(
   try {
     const protocol = parseProtocolId(info.protocol);
     const { bug, options: recorded } = readRecordedOptions(info.options);
-    // A run from before the behaviour options existed must not get them from today's profile.
-    const behaviour = protocol === 'raft' && info.system === undefined ? DEFAULT_BEHAVIOUR_OPTIONS : {};
-    const options = omitDefaultOptions(
-      { ...behaviour, ...recorded },
-      readProfile(info.profile, protocol).options,
-    );
+    const options = omitDefaultOptions(recorded, readProfile(info.profile, protocol).options);
     const timeoutNs = suitsAnyTimeout ? Infinity : recorded.electionTimeoutMs.max * 1e6;
     const excerpt = excerptRun({ events, faults, outages, durationNs: info.durationNs }, range, timeoutNs);
     const own = readDraft(info.scenario ?? '');

@@ -3,9 +3,9 @@
  * version 6. Earlier importers did not flag them.
  */
 import type { EventPayload, SourceId } from '../model/events.ts';
-import { inferCoverageFromRunHeader } from '../model/coverage/format-coverage.ts';
 import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { inferCoverageFromRunHeader } from './infer-coverage.ts';
 
 /**
  * True if a trace imported from server logs may contain Raft terms that the importer guessed. Traces from

@@ -1,6 +1,7 @@
-/** Migrates a trace from version 12, which had no history of its notes, and kept the credentials in server logs. */
+/** Migrates a trace from version 12, which had no history of its notes, and kept old data and credentials as they were recorded. */
 import { getExpectedSchemaObjects, SCHEMA_STATEMENTS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { convertRun } from './convert-run.ts';
 import { correctStoredLogs } from './stored-logs.ts';
 
 /** The schema of versions 9 to 12, exactly as every trace of those versions stores it. */
@@ -16,5 +17,6 @@ export function migrateFromVersion12(database: SqliteDatabase): void {
     INSERT INTO bookmark SELECT *, NULL FROM old_bookmark;
     DROP TABLE old_bookmark;
     ${schema.get('replaced_note')}`);
+  convertRun(database);
   correctStoredLogs(database);
 }

@@ -3,13 +3,12 @@
  * on the nodes.
  */
 import { insertCoverage } from '../coverage-rows.ts';
-import { inferCoverageFromRunHeader } from '../model/coverage/format-coverage.ts';
 import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { addReasonCodes } from './reason-codes.ts';
 import { markAssumedTerms } from './assumed-terms.ts';
 import { SCHEMA_V7 } from './from-7.ts';
+import { inferCoverageFromRunHeader } from './infer-coverage.ts';
 
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
@@ -32,5 +31,4 @@ export function migrateFromVersion5(database: SqliteDatabase): void {
   database.exec(mapSchemaStatementsByName(SCHEMA_V7).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');
   database.exec('DROP TABLE fault_before');
-  addReasonCodes(database);
 }

@@ -1,6 +1,7 @@
 /** Migrates a trace from an earlier version to the current one. */
 import { APPLICATION_ID, SCHEMA_VERSION, SCHEMA_STATEMENTS, mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { convertStoredEvents } from './convert-events.ts';
 import { migrateFromVersion1 } from './from-1.ts';
 import { SCHEMA_V2, migrateFromVersion2 } from './from-2.ts';
 import { SCHEMA_V3, migrateFromVersion3 } from './from-3.ts';
@@ -12,42 +13,32 @@ import { migrateFromVersion11 } from './from-11.ts';
 import { SCHEMA_V12, migrateFromVersion12 } from './from-12.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
-/** The schema of each version. A file's statements must match exactly. */
-const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
-  [1, SCHEMA_V1],
-  [2, SCHEMA_V2],
-  [3, SCHEMA_V3],
-  [4, SCHEMA_V4],
-  [5, SCHEMA_V5],
-  [6, SCHEMA_V7],
-  [7, SCHEMA_V7],
-  [8, SCHEMA_V8],
-  [9, SCHEMA_V12],
-  [10, SCHEMA_V12],
-  [11, SCHEMA_V12],
-  [12, SCHEMA_V12],
-  [SCHEMA_VERSION, SCHEMA_STATEMENTS],
-]);
+interface EarlierVersion {
+  /** A file's statements must match exactly. */
+  readonly schema: readonly string[];
+  readonly step: (database: SqliteDatabase) => void;
+  /** The version that results from the step. */
+  readonly to: number;
+}
 
-/** Maps each earlier version to the step that migrates it, and the version that results. */
-const MIGRATIONS: ReadonlyMap<number, { step: (database: SqliteDatabase) => void; to: number }> = new Map([
-  [1, { step: migrateFromVersion1, to: 3 }],
-  [2, { step: migrateFromVersion2, to: 3 }],
-  [3, { step: migrateFromVersion3, to: 4 }],
-  [4, { step: migrateFromVersion4, to: 5 }],
-  [5, { step: migrateFromVersion5, to: 6 }],
-  [6, { step: migrateFromVersion7, to: 8 }],
-  [7, { step: migrateFromVersion7, to: 8 }],
-  [8, { step: migrateFromVersion8, to: 9 }],
-  [9, { step: migrateFromVersion11, to: 12 }],
-  [10, { step: migrateFromVersion11, to: 12 }],
-  [11, { step: migrateFromVersion11, to: 12 }],
-  [12, { step: migrateFromVersion12, to: 13 }],
+const EARLIER_VERSIONS: ReadonlyMap<number, EarlierVersion> = new Map([
+  [1, { schema: SCHEMA_V1, step: migrateFromVersion1, to: 3 }],
+  [2, { schema: SCHEMA_V2, step: migrateFromVersion2, to: 3 }],
+  [3, { schema: SCHEMA_V3, step: migrateFromVersion3, to: 4 }],
+  [4, { schema: SCHEMA_V4, step: migrateFromVersion4, to: 5 }],
+  [5, { schema: SCHEMA_V5, step: migrateFromVersion5, to: 6 }],
+  [6, { schema: SCHEMA_V7, step: migrateFromVersion7, to: 8 }],
+  [7, { schema: SCHEMA_V7, step: migrateFromVersion7, to: 8 }],
+  [8, { schema: SCHEMA_V8, step: migrateFromVersion8, to: 9 }],
+  [9, { schema: SCHEMA_V12, step: migrateFromVersion11, to: 12 }],
+  [10, { schema: SCHEMA_V12, step: migrateFromVersion11, to: 12 }],
+  [11, { schema: SCHEMA_V12, step: migrateFromVersion11, to: 12 }],
+  [12, { schema: SCHEMA_V12, step: migrateFromVersion12, to: 13 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
 export function getSchemaForVersion(version: number): ReadonlyMap<string, string> | undefined {
-  const statements = VERSIONS.get(version);
+  const statements = version === SCHEMA_VERSION ? SCHEMA_STATEMENTS : EARLIER_VERSIONS.get(version)?.schema;
   return statements && mapSchemaStatementsByName(statements);
 }
 
@@ -66,7 +57,9 @@ export function migrateTraceDatabase(database: SqliteDatabase): boolean {
   if (getSchemaForVersion(version) === undefined) throw new Error(`unknown trace version ${version}`);
   database
     .transaction(() => {
-      for (let next = MIGRATIONS.get(version); next !== undefined; next = MIGRATIONS.get(next.to))
+      // The steps compute rows from the events, so those come first.
+      convertStoredEvents(database);
+      for (let next = EARLIER_VERSIONS.get(version); next !== undefined; next = EARLIER_VERSIONS.get(next.to))
         next.step(database);
       database.pragma(`user_version = ${SCHEMA_VERSION}`);
     })

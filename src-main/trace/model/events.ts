@@ -419,16 +419,13 @@ type NodeEvent =
       readonly times: number;
       readonly forNs: Nanoseconds;
       readonly worstNs?: Nanoseconds;
-      /**
-       * How long before this event the last warning was logged, so normally `-forNs`. Older traces have the event
-       * after the burst, and may lack this field and `coversNs`, so use `getWarningInterval`.
-       */
-      readonly agoNs?: Nanoseconds;
+      /** How long before this event the last warning was logged: `-forNs`, unless the event follows the burst. */
+      readonly agoNs: Nanoseconds;
       /**
        * The length of the interval that ends with the last warning and covers them all. A duration is logged
        * when it ends, so the interval can begin before the first line.
        */
-      readonly coversNs?: Nanoseconds;
+      readonly coversNs: Nanoseconds;
       /** The member that the warnings are about, if that is not the node that logged them. */
       readonly peer?: NodeId;
       /** For `peer-timeout`: there was no route to the peer. Unlike a timeout, a paused process cannot cause this. */
@@ -471,7 +468,7 @@ type OperationEvent =
       readonly value?: string;
       readonly expected?: string;
       readonly stale?: boolean;
-      /** In an open-loop workload, how long after its scheduled time the call started. */
+      /** In an open-loop workload, how long the call waited for a free client. */
       readonly waitedNs?: Nanoseconds;
       /**
        * The original call in an imported history: its function name, its key if given separately, and its EDN

@@ -5,7 +5,7 @@ type StoredText = Pick<BookmarkRow, 'title' | 'note'>;
 
 /** The limit on the notes of one trace. */
 export const BOOKMARKS_MAX = 1_000;
-/** In UTF-16 code units. It leaves room to edit a note of an earlier version, which had a title and 4,000 more. */
+/** In UTF-16 code units. It leaves room to edit a stored note with a title of its own and 4,000 more. */
 export const NOTE_LENGTH_MAX = 5_000;
 /** The title of a note whose text was redacted. */
 export const REDACTED_NOTE_TITLE = 'Redacted bookmark';
@@ -26,7 +26,7 @@ function takeFirstWords(text: string): string {
   return `${/^(.*\S)\s/s.exec(start)?.[1] ?? start.replace(/[\ud800-\udbff]$/, '')}…`;
 }
 
-/** A title of its own, which earlier versions asked for, becomes the first line. */
+/** A title of its own, as in the notes of an import, becomes the first line. */
 export function getNoteText({ title, note }: StoredText): string {
   if (note === '') return title;
   return title === takeFirstWords(note) ? note : `${title}\n${note}`;

@@ -8,7 +8,7 @@ export type ServerWarning = Extract<TraceEvent, { kind: 'complaint' }>;
 export const WARNINGS_QUIET_NS: Nanoseconds = 2e9;
 
 /** Returns the time that a burst covers, from the start of its earliest duration until its last line. */
-export function getWarningInterval({ atNs, agoNs, coversNs, forNs }: ServerWarning): TimeInterval {
-  const toNs = atNs - (agoNs ?? WARNINGS_QUIET_NS);
-  return { fromNs: toNs - (coversNs ?? forNs), toNs };
+export function getWarningInterval({ atNs, agoNs, coversNs }: ServerWarning): TimeInterval {
+  const toNs = atNs - agoNs;
+  return { fromNs: toNs - coversNs, toNs };
 }

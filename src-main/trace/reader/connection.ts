@@ -103,7 +103,8 @@ function openMigrated(file: string, foreign: boolean): Opened {
     opened.database.close();
     opened.temporary?.remove();
   }
-  if (foreign) return openCopy(file, migrateTraceDatabase);
+  // The permissions would not stop the root user.
+  if (foreign || (statSync(file).mode & 0o222) === 0) return openCopy(file, migrateTraceDatabase);
   try {
     migrateTraceFile(file);
     return openOrCopy(file);

@@ -3,7 +3,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
-import { STATE_CHANGING_EVENT_KINDS, upgradeStoredState } from '../model/state/reducer.ts';
+import { STATE_CHANGING_EVENT_KINDS } from '../model/state/reducer.ts';
 import type { ClusterState } from '../model/state/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
@@ -165,11 +165,5 @@ export function readKeyframe(
     | undefined;
   if (row === undefined) return undefined;
   const { at_ns, source, incarnation, seq } = row;
-  return {
-    atNs: at_ns,
-    source,
-    incarnation,
-    seq,
-    state: upgradeStoredState(JSON.parse(row.state) as ClusterState),
-  };
+  return { atNs: at_ns, source, incarnation, seq, state: JSON.parse(row.state) as ClusterState };
 }

@@ -275,6 +275,11 @@ export class TraceRecording {
     this.#transaction(() => applyBookmarkChange(this.#database, change));
   }
 
+  /** Changes the recorded rows in one transaction, unless the trace is complete. */
+  change(work: (database: SqliteDatabase) => void): void {
+    if (!this.#closed) this.#transaction(() => work(this.#database));
+  }
+
   /** Writes findings from the live checks to the trace. */
   note(findings: readonly NewFinding[]): void {
     this.#transaction(() => {

@@ -6,16 +6,16 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 /** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
 export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   const { source } = event;
-  const { number, reason } = words;
+  const { number } = words;
   switch (event.kind) {
     case 'role':
       return describeRole(event, words);
     case 'term':
-      return `${source} moves from ballot ${number(event.from)} to ${number(event.to)}: ${reason(event.reason)}`;
+      return `${source} moves from ballot ${number(event.from)} to ${number(event.to)}: ${event.reason}`;
     case 'vote':
       return event.candidate === source
         ? `${source} promises its own ballot ${number(event.term)}`
-        : `${source} promises ballot ${number(event.term)}${inSlot(event.slot)} to ${event.candidate}: ${reason(event.reason)}`;
+        : `${source} promises ballot ${number(event.term)}${inSlot(event.slot)} to ${event.candidate}: ${event.reason}`;
     case 'ballot':
       return describeBallot(event, words);
     case 'leader':
@@ -44,7 +44,7 @@ export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary)
     }
     case 'refuse': {
       const whose = event.peer === source ? '' : ` from ${event.peer}`;
-      return `${source} rejects ${event.what}${whose}: ${reason(event.reason)}`;
+      return `${source} rejects ${event.what}${whose}: ${event.reason}`;
     }
     default:
       return undefined;
@@ -56,40 +56,38 @@ function describeRole(
   words: ProtocolVocabulary,
 ): string {
   const ballot = `ballot ${words.number(term)}`;
-  const why = words.reason(reason);
-  if (to === 'leader') return `${source} becomes leader of ${ballot}: ${why}`;
+  if (to === 'leader') return `${source} becomes leader of ${ballot}: ${reason}`;
   if (to === 'candidate')
     return from === 'candidate'
-      ? `${source} retries with ${ballot}: ${why}`
-      : `${source} prepares ${ballot}: ${why}`;
+      ? `${source} retries with ${ballot}: ${reason}`
+      : `${source} prepares ${ballot}: ${reason}`;
   // In basic Paxos, a node has no ballot when it takes its role at startup, so the sentence does not mention
   // one.
-  return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${why}`;
+  return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${reason}`;
 }
 
 function inSlot(slot: number | undefined): string {
   return slot === undefined ? '' : ` in slot ${slot}`;
 }
 
-function describeBallot(event: EventOf<'ballot'>, { number, reason }: ProtocolVocabulary): string {
-  const { source, stage, slot, by, pauseMs } = event;
+function describeBallot(event: EventOf<'ballot'>, { number }: ProtocolVocabulary): string {
+  const { source, stage, slot, by, pauseMs, reason } = event;
   const ballot = `ballot ${number(event.ballot)}`;
-  const why = reason(event.reason);
   switch (stage) {
     case 'begun':
-      return `${source} starts ${ballot} for slot ${slot}: ${why}`;
+      return `${source} starts ${ballot} for slot ${slot}: ${reason}`;
     case 'proposed':
-      return `${source} proposes a value for slot ${slot} in ${ballot}: ${why}`;
+      return `${source} proposes a value for slot ${slot} in ${ballot}: ${reason}`;
     case 'chosen':
-      return `The value that ${source} proposed for slot ${slot} in ${ballot} is chosen: ${why}`;
+      return `The value that ${source} proposed for slot ${slot} in ${ballot} is chosen: ${reason}`;
     case 'ended':
-      return `${source} abandons ${ballot} for slot ${slot}: ${why}`;
+      return `${source} abandons ${ballot} for slot ${slot}: ${reason}`;
     case 'outbid': {
       const next =
         pauseMs === undefined || pauseMs === 0
           ? 'retries immediately'
           : `backs off for ${formatMilliseconds(pauseMs)}`;
-      return `${source}'s ${ballot} for slot ${slot} is preempted by ${by === undefined ? 'a higher ballot' : number(by)}: ${why}. ${source} ${next}`;
+      return `${source}'s ${ballot} for slot ${slot} is preempted by ${by === undefined ? 'a higher ballot' : number(by)}: ${reason}. ${source} ${next}`;
     }
   }
 }

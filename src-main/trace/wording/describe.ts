@@ -35,7 +35,7 @@ interface EventLookup {
 export function describeEvent(event: TraceEvent, protocol: string, lookup?: EventLookup): string {
   const words = getVocabulary(protocol);
   const text =
-    describeRejectionByPeer(event, words, lookup) ??
+    describeRejectionByPeer(event, lookup) ??
     (hasBallots(protocol) ? describePaxosEvent(event, words) : undefined) ??
     describeReplica(event) ??
     describeMembershipEvent(event, words) ??
@@ -62,15 +62,11 @@ export function createEventDescriber(protocol: string): (event: TraceEvent) => s
   };
 }
 
-function describeRejectionByPeer(
-  event: TraceEvent,
-  words: ProtocolVocabulary,
-  lookup: EventLookup | undefined,
-): string | undefined {
+function describeRejectionByPeer(event: TraceEvent, lookup: EventLookup | undefined): string | undefined {
   if (event.kind !== 'refuse' || event.cause === undefined) return undefined;
   const cause = lookup?.findCause(event.cause);
   if (cause?.kind !== 'deliver' || !isRejectionByPeer(event, cause.type)) return undefined;
-  return `${event.source} learns that ${event.peer} rejected its ${event.what}: ${words.reason(event.reason)}`;
+  return `${event.source} learns that ${event.peer} rejected its ${event.what}: ${event.reason}`;
 }
 
 function getReferencedFault(event: TraceEvent): string | undefined {
@@ -403,7 +399,9 @@ function describeCall(event: Extract<TraceEvent, { kind: 'invoke' }>): string {
 }
 
 function withReason(outcome: string, reason: string | undefined, words: ProtocolVocabulary): string {
-  return reason === undefined ? outcome : `${outcome} (${words.reason(reason)})`;
+  return reason === undefined
+    ? outcome
+    : `${outcome} (${reason.replace('applied index', words.appliedIndex)})`;
 }
 
 /** Formats a range of log positions: `entry 5`, `slots 5–7`. */

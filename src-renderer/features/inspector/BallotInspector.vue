@@ -52,19 +52,17 @@ const facts = computed(() => {
 const why = computed(() => {
   const value = row.value?.value;
   if (!row.value || !value) return null;
-  const reason = run.words.reason(value.reason);
   return value.isOwn
-    ? `The node proposed ${value.command ?? 'a value'} (${reason}).`
-    : `The node had to propose ${value.command ?? 'a value'} (${reason}), because that value may already have been chosen.`;
+    ? `The node proposed ${value.command ?? 'a value'} (${value.reason}).`
+    : `The node had to propose ${value.command ?? 'a value'} (${value.reason}), because that value may already have been chosen.`;
 });
 const ending = computed(() => {
   if (!row.value) return '';
   const { end, reason, by } = row.value;
-  const because = run.words.reason(reason);
   if (end === 'outbid')
-    return `${by === null ? 'A higher ballot' : capitalize(run.words.named(by))} preempted it: ${because}. Acceptors that promised the higher ballot reject this one.`;
-  if (end === 'chosen') return `Its value is chosen, because a quorum has it on disk: ${because}.`;
-  return end === null ? 'The ballot is still in progress.' : `The ballot ended: ${because}.`;
+    return `${by === null ? 'A higher ballot' : capitalize(run.words.named(by))} preempted it: ${reason}. Acceptors that promised the higher ballot reject this one.`;
+  if (end === 'chosen') return `Its value is chosen, because a quorum has it on disk: ${reason}.`;
+  return end === null ? 'The ballot is still in progress.' : `The ballot ended: ${reason}.`;
 });
 </script>
 

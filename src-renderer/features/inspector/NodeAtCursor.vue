@@ -52,7 +52,7 @@ const facts = computed(() => {
       name: `${words.commit} / applied`,
       value: `${formatLogIndex(node.value, 'commit')} / ${formatAppliedIndex(node.value)}`,
     },
-    ...(error ? [{ name: 'error', value: words.reason(error) }] : []),
+    ...(error ? [{ name: 'error', value: error }] : []),
   ];
 });
 </script>

@@ -5,12 +5,10 @@
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
+import { inferCoverageFromRunHeader } from '../../../src-main/trace/migrate/infer-coverage.ts';
 import { getSchemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../src-main/trace/model/coverage/coverage.ts';
-import {
-  inferCoverageFromRunHeader,
-  getImportFormatCoverage,
-} from '../../../src-main/trace/model/coverage/format-coverage.ts';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/coverage/format-coverage.ts';
 import { listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, withTrace } from './exchange-helpers.ts';

@@ -12,6 +12,23 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
+it('converts the entries of an earlier release, and keeps their titles', () => {
+  const value = { runId: 'a', title: 'Ranges', groups: { count: 6, selected: 0, violated: 0 } };
+  const runs = {
+    a: {
+      title: 'Mine',
+      stopReason: 'The disk that holds /data is full: free up space.',
+      summary: { fileBytes: 1, changedMs: 2, value },
+    },
+    b: { stopReason: 'The recorder crashed.' },
+  };
+  writeFileSync(file, JSON.stringify({ format: 'quorum-lab/catalogue', version: 1, runs }));
+  const catalogue = new RunCatalogue(file);
+  expect(catalogue.title('a')).toBe('Mine');
+  expect(catalogue.pastReason('a')).toBe('the disk that holds /data was full');
+  expect(catalogue.pastReason('b')).toBeUndefined();
+});
+
 describe('a catalogue shared by two labs', () => {
   it('merges the changes of both', () => {
     const [one, other] = [new RunCatalogue(file), new RunCatalogue(file)];

@@ -2,11 +2,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { getDataFolder } from '../../../src-main/runtime/data-folder.ts';
-import {
-  explainFullDisk,
-  describePastFailure,
-  omitLegacyRemedy,
-} from '../../../src-main/runtime/full-disk.ts';
+import { explainFullDisk, describePastFailure } from '../../../src-main/runtime/full-disk.ts';
 
 const fail = (fields: object): Error =>
   new Error('failed', { cause: Object.assign(new Error('cause'), fields) });
@@ -38,6 +34,5 @@ it('describes a recovered run without the remedy', () => {
   const full = explainFullDisk(fail({ code: 'ENOSPC', path: '/to/a' }));
   const past = `the disk that holds ${path.resolve('/to')} was full`;
   expect(describePastFailure(new Error('The recording failed.', { cause: full }))).toBe(past);
-  expect(omitLegacyRemedy(`The disk that holds ${path.resolve('/to')} is full: free up space.`)).toBe(past);
   expect(describePastFailure(new Error('Another error.'))).toBe('Another error.');
 });

@@ -103,13 +103,10 @@ it('distinguishes two named faults of one kind by their order', () => {
   expect(describe({ a: ['f1'], b: ['f2'] })).toBe('the leader does not change during the second partition');
 });
 
-it.each([
-  ['from its data, whatever its text', { text: 'Reworded.', lostWrites: 7 }],
-  [
-    'from the text of an older trace',
-    { text: 'At the end of the run, no disk holds 7 acknowledged writes, …' },
-  ],
-])('counts the writes that no disk holds %s', (_how, finding) => {
-  const rule = { id: 'acknowledged-never-lost', findings: [{ origin: 'disks', ...finding }] };
+it('counts the writes that no disk holds from the data of the finding, whatever its text', () => {
+  const rule = {
+    id: 'acknowledged-never-lost',
+    findings: [{ origin: 'disks', text: 'Reworded.', lostWrites: 7 }],
+  };
   expect(countLostWrites([rule] as never)).toBe(7);
 });

@@ -126,8 +126,10 @@ describe('the picture of a summary', () => {
       kind: 'complaint',
       source: 'bob',
       about: 'slow-disk',
-      atNs: DAY + 2 * SECOND,
+      atNs: DAY,
       forNs: 0,
+      agoNs: 0,
+      coversNs: 0,
     };
     const events = { cited: { ...warning, coversNs: 9 * SECOND }, other: warning, role: { kind: 'role' } };
     const causes = [{ ...slowDisk, evidence: [{ events: ['cited', 'role'] }] }];

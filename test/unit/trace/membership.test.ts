@@ -121,36 +121,6 @@ describe('the state of a cluster whose members change', () => {
       sending: null,
     });
   });
-
-  it('is read from a keyframe that an earlier version stored', async () => {
-    const older = join(folder, 'older.qlab');
-    const run = new SampleRun(join(folder, 'older'));
-    run.at(0).record('lab', { kind: 'run-started', nodes: ['n1'] });
-    startNode(run.at(1), 'n1', 1, 2, 3, 3);
-    run.close();
-    await TraceRecording.start(older, run.spoolFolder, sampleHeader(['n1'])).close('complete', 'over');
-    const database = openDatabase(older);
-    const state = {
-      atNs: 5 * MS,
-      nodes: [{ id: 'n1', status: 'running', role: 'leader', progress: { n2: { match: 3, next: 4 } } }],
-      faults: [],
-      operations: { invoked: 0, acknowledged: 0, failed: 0, unknown: 0 },
-      clients: 0,
-    };
-    database
-      .prepare('INSERT INTO keyframe (at_ns, source, incarnation, seq, state) VALUES (?, ?, 1, 1, ?)')
-      .run(5 * MS, 'n1', JSON.stringify(state));
-    database.close();
-    const reader = openTrace(older);
-    expect(reader.query('stateAt', { atNs: 6 * MS }).nodes[0]).toMatchObject({
-      role: 'leader',
-      configuration: null,
-      compacted: 0,
-      lease: null,
-      progress: { n2: { match: 3, next: 4, state: 'replicate', inFlight: 0 } },
-    });
-    reader.close();
-  });
 });
 
 describe('the logs', () => {

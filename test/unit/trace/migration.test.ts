@@ -396,6 +396,16 @@ describe('a trace of version 1', () => {
     expect(readdirSync(folder)).toEqual(['v1.qlab']);
   });
 
+  it('is left unchanged and read from a migrated copy if it is read-only', () => {
+    chmodSync(file, 0o444);
+    const trace = openTrace(file);
+    expect(trace.query('info', {}).schemaVersion).toBe(SCHEMA_VERSION);
+    trace.close();
+    chmodSync(file, 0o644);
+    expect(readFileSync(file).equals(readFileSync(join(GOLDEN, 'v1.qlab')))).toBe(true);
+    expect(readdirSync(folder)).toEqual(['v1.qlab']);
+  });
+
   it('recovers from an interrupted migration, even if it is external', () => {
     interruptMigration();
     const trace = openTrace(file, { foreign: true });

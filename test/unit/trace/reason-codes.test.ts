@@ -6,11 +6,10 @@ import { parseExercise } from '../../../src-main/exercises/exercise.ts';
 import { listAttemptScripts } from '../../../src-main/exercises/scripted-attempt.ts';
 import { runAndRecordAttempt } from '../../../src-main/exercises/recorded-attempt.ts';
 import { EventJournal } from '../../../src-main/simulation/engine/journal.ts';
-import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
+import { convertEvent, convertStoredEvents } from '../../../src-main/trace/migrate/convert-events.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { formatBallot } from '../../../src-main/consensus/paxos/ballots.ts';
 import { PAXOS_VOCABULARY } from '../../../src-main/trace/model/protocols/protocol-vocabulary.ts';
-import { withReasonCode } from '../../../src-main/trace/model/legacy-reasons.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MEASURE_QUERIES } from '../../../src-main/experiments/measures/sql.ts';
 
@@ -88,7 +87,7 @@ describe('rewording every reason', () => {
 
 describe('a reason that was stored without a code', () => {
   const codeOf = (kind: string, reason: string): unknown =>
-    Reflect.get(withReasonCode({ kind, reason } as EventPayload, 'n1'), 'reasonCode');
+    Reflect.get(convertEvent({ kind, reason } as EventPayload, 'n1', 'paxos'), 'reasonCode');
 
   it('gets the code of its released text', () => {
     expect([
@@ -108,35 +107,36 @@ describe('a reason that was stored without a code', () => {
     expect(codeOf(kind, reason)).toBeUndefined();
   });
 
-  it('is migrated in events and keyframes, and damaged rows are left alone', () => {
+  it('is migrated, and damaged rows are left alone', () => {
     const database = openDatabase(':memory:');
-    database.exec(`CREATE TABLE event (source, kind, body); CREATE TABLE keyframe (state);
-      INSERT INTO event VALUES ('n1', 'refuse', '{"kind":"refuse","reason":"log 11@3 behind 9@6"}'), ('n1', 'role', '{"reason"');
-      INSERT INTO keyframe VALUES ('{"nodes":[{"id":"n1","error":"log 11@3 behind 9@6"}]}'), ('{')`);
-    addReasonCodes(database);
-    const [event, damaged, state] = database
-      .prepare('SELECT body FROM event UNION ALL SELECT state FROM keyframe')
-      .pluck()
-      .all() as string[];
+    const damaged = ['{"reason"', 'null', '{"kind":"verdict","rules":[null]}', '{"kind":"verdict"}'];
+    database.exec(`CREATE TABLE event (source, kind, body); CREATE TABLE run AS SELECT 'raft' AS protocol`);
+    for (const body of ['{"kind":"refuse","reason":"log 11@3 behind 9@6"}', ...damaged])
+      database.prepare("INSERT INTO event VALUES ('n1', 'refuse', ?)").run(body);
+    convertStoredEvents(database);
+    const [event, ...others] = database.prepare('SELECT body FROM event').pluck().all() as string[];
     database.close();
     const logs = { candidate: { index: 11, term: 3 }, voter: { index: 9, term: 6 } };
     expect(JSON.parse(event ?? '')).toMatchObject({ reasonCode: 'log-behind', logs });
-    expect(JSON.parse(state ?? '')).toMatchObject({ nodes: [{ refusedLogs: logs }] });
-    expect(damaged).toBe('{"reason"');
+    expect(others).toEqual(damaged);
   });
 });
 
 describe('a Paxos reason', () => {
+  const convert = (reason: string, protocol = 'paxos'): unknown =>
+    Reflect.get(convertEvent({ kind: 'refuse', reason } as EventPayload, 'n1', protocol), 'reason');
+
   it.each([0, 101, 502, 10_599])('uses the same notation for ballot %i as the window', (ballot) => {
     expect(formatBallot(ballot)).toBe(PAXOS_VOCABULARY.number(ballot));
   });
 
-  it('is displayed unchanged if its ballots are already formatted, even with a three-digit round', () => {
+  it('is left unchanged if its ballots are already formatted, even with a three-digit round', () => {
     for (const reason of ['n2 is the leader of ballot 105.n2', 'ballot 5.n2 is below 1005.n3'])
-      expect(PAXOS_VOCABULARY.reason(reason)).toBe(reason);
+      expect(convert(reason)).toBe(reason);
   });
 
   it('has the encoded ballots of an older trace formatted', () => {
-    expect(PAXOS_VOCABULARY.reason('ballot 502 is below 10502')).toBe('ballot 5.n2 is below 105.n2');
+    expect(convert('ballot 502 is below 10502')).toBe('ballot 5.n2 is below 105.n2');
+    expect(convert('term 502 is below 503', 'raft')).toBe('term 502 is below 503');
   });
 });

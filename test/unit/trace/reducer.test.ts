@@ -8,7 +8,6 @@ import {
 import {
   createInitialClusterState,
   reduceClusterState,
-  upgradeStoredState,
 } from '../../../src-main/trace/model/state/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state/state.ts';
 
@@ -206,8 +205,17 @@ describe('the state of a node', () => {
       storage: {},
     };
     const removed = { ...n1(started), configuration: { configuration, index: 4, committed: false } };
-    const state = { ...createInitialClusterState([]), nodes: [{ ...removed, role: 'candidate' as const }] };
-    expect(upgradeStoredState(state).nodes[0]?.votes).toEqual([]);
+    const state = { ...createInitialClusterState([]), nodes: [removed] };
+    const head = { source: 'n1', incarnation: 1, seq: 9, step: 9, atNs: 9 };
+    reduceClusterState(state, {
+      ...head,
+      kind: 'role',
+      from: 'follower',
+      to: 'candidate',
+      term: 3,
+      reason: '',
+    });
+    expect(state.nodes[0]).toMatchObject({ role: 'candidate', votes: [] });
   });
 
   it('clears the vote in a new term, and counts a candidate’s votes', () => {
@@ -217,8 +225,6 @@ describe('the state of a node', () => {
       ['n1', { kind: 'role', from: 'follower', to: 'candidate', term: 3, reason: '' }],
     );
     expect(node).toMatchObject({ term: 3, votedFor: null, role: 'candidate', leader: null, votes: ['n1'] });
-    const keyframe = { ...createInitialClusterState([]), nodes: [{ ...node, votes: [] }] };
-    expect(upgradeStoredState(keyframe).nodes[0]?.votes).toEqual(['n1']);
     const voted = n1(
       started,
       ['n1', { kind: 'term', from: 2, to: 3, reason: '' }],

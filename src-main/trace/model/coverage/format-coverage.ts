@@ -1,10 +1,5 @@
-/**
- * Defines the coverage of each import format, that is, which aspects of a run (such as votes or messages) it
- * records. Also infers the coverage of older traces and exports that do not store it. This module does no
- * I/O.
- */
-import { FULL_COVERAGE, createPartialCoverage, type Coverage } from './coverage.ts';
-import { getImportFormat } from './imported.ts';
+/** Defines the coverage of each import format: which aspects of a run, such as votes or messages, it records. */
+import { createPartialCoverage, type Coverage } from './coverage.ts';
 
 /**
  * An import format that is produced by another tool, that is, any format except Quorum Lab's own NDJSON. That
@@ -58,32 +53,6 @@ export function getImportFormatCoverage(format: ExternalFormat, hasTimestamps: b
   return hasTimestamps ? FORMAT_COVERAGE[format] : { ...FORMAT_COVERAGE[format], times: 'none' };
 }
 
-/**
- * Infers from the run header which aspects of the run a trace records. This is needed for traces and exports
- * from before trace version 6, which do not store that information.
- */
-export function inferCoverageFromRunHeader({
-  options,
-  versions,
-}: {
-  options: object;
-  versions: object;
-}): Coverage {
-  const inOptions = getImportFormat(options);
-  if (inOptions === undefined) return FULL_COVERAGE;
-  // Older redacted traces have a hash as the format name in `options`, so fall back to the copy in `versions`, which is not
-  // redacted.
-  const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
-  if (format === undefined) return createPartialCoverage({});
-  const { times } = (options as { imported: { times?: unknown } }).imported;
-  const current = getImportFormatCoverage(format, !String(times).startsWith('none'));
-  // Imports of server logs recorded no faults before trace version 6.
-  const coverage: Coverage = format === 'server-logs' ? { ...current, faults: 'none' } : current;
-  // In such a trace, the import note that says whether the source had timestamps is hashed too, so the
-  // timestamps cannot be assumed to be exact.
-  return format === inOptions ? coverage : { ...coverage, times: 'approximate' };
-}
-
-function isExternalFormat(name: unknown): name is ExternalFormat {
+export function isExternalFormat(name: unknown): name is ExternalFormat {
   return typeof name === 'string' && Object.hasOwn(FORMAT_COVERAGE, name);
 }

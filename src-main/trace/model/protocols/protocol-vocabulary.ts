@@ -5,7 +5,6 @@
  */
 import type { NodeId, Role, Term } from '../../../consensus/replica.ts';
 import type { EventKind } from '../events.ts';
-import { translateLegacyReasonToPaxos } from '../legacy-reasons.ts';
 import { formatEntryTerm } from '../state/state.ts';
 
 export interface ProtocolVocabulary {
@@ -108,8 +107,6 @@ export interface ProtocolVocabulary {
    */
   readonly kinds: Readonly<Partial<Record<EventKind, string>>>;
   readonly fields: Readonly<Record<string, string>>;
-  /** Formats the term or ballot numbers in a replica's reason text for display. */
-  reason(text: string): string;
 }
 
 export const RAFT_VOCABULARY: ProtocolVocabulary = {
@@ -171,7 +168,6 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   lossSections: ['5.5'],
   kinds: {},
   fields: {},
-  reason: (text) => text,
 };
 
 /** The terminology of a Raft trace that lacks some terms. Term 0 stands for those. */
@@ -262,7 +258,6 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
     atIndex: 'at slot',
     lastIndex: 'last slot',
   },
-  reason: (text) => translateLegacyReasonToPaxos(text, formatBallot),
 };
 
 /**

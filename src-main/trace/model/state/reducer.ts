@@ -93,23 +93,6 @@ export function createInitialClusterState(nodes: readonly NodeId[]): ClusterStat
   };
 }
 
-/** Upgrades a state stored by an earlier version, giving the missing fields their initial values. */
-export function upgradeStoredState(stored: ClusterState): ClusterState {
-  for (const fault of stored.faults) fault.parameters ??= {};
-  for (const [at, node] of stored.nodes.entries()) {
-    node.held ??= [];
-    node.connectedTo ??= [];
-    node.heldBehind ??= {};
-    countOwnVote(node);
-    if (node.configuration !== undefined) continue;
-    const known = { ...absentNode(node.id), ...node };
-    for (const [peer, { match, next }] of Object.entries(node.progress))
-      known.progress[peer] = { match, next, state: 'replicate', inFlight: 0, sending: null };
-    stored.nodes[at] = known;
-  }
-  return stored;
-}
-
 /** Applies `event` to `state` in place and returns the state. Unknown nodes are added to it. */
 export function reduceClusterState(state: ClusterState, event: TraceEvent): ClusterState {
   if (event.atNs > state.atNs) state.atNs = event.atNs;
@@ -183,7 +166,7 @@ export function compareNodeIds(a: NodeId, b: NodeId): number {
 
 const NUMBERED = /^(.*?)\d*$/;
 
-function absentNode(id: NodeId): NodeState {
+export function absentNode(id: NodeId): NodeState {
   return {
     id,
     status: 'absent',
@@ -366,7 +349,7 @@ function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void 
  * Counts a candidate's vote for itself immediately. The node itself records a `tally` event only later, once
  * the vote is on disk.
  */
-function countOwnVote(node: NodeState): void {
+export function countOwnVote(node: NodeState): void {
   if (node.role !== 'candidate' && node.role !== 'pre-candidate') return;
   // A server that is being removed may start an election, but its own vote does not count (dissertation §4.2.2).
   const known = node.configuration?.configuration;

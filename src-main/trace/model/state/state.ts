@@ -222,10 +222,7 @@ export interface ClusterState {
   acknowledgedReads?: number;
   /** The current number of workload clients. */
   clients: number;
-  /**
-   * The workload's target rate in operations per second. Absent if the workload has no target rate (closed
-   * loop), and in states stored by earlier versions.
-   */
+  /** The workload's target rate in operations per second. Absent in a closed loop, which has none. */
   perSecond?: number;
   /** Present in a run that starts from given logs. */
   givenLogs?: GivenLogsState;

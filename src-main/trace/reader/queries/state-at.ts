@@ -5,16 +5,10 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import type { EventKind, Nanoseconds } from '../../model/events.ts';
-import {
-  compareNodeIds,
-  createInitialClusterState,
-  deposeLeader,
-  reduceClusterState,
-} from '../../model/state/reducer.ts';
+import { compareNodeIds, createInitialClusterState, reduceClusterState } from '../../model/state/reducer.ts';
 import type { ClusterState } from '../../model/state/state.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { readKeyframe, readStateChangingEvents } from '../rows.ts';
-import { isSteppingDown } from './stepping-down.ts';
 
 /**
  * Returns the cluster state after all events up to and including `atNs`.
@@ -29,13 +23,6 @@ export function getClusterStateAt(
   const keyframe = readKeyframe(trace.database, atNs);
   const state = keyframe?.state ?? createInitialClusterState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
-  for (const node of state.nodes)
-    if (
-      node.role === 'leader' &&
-      node.votedFor === null &&
-      isSteppingDown(trace, node.id, node.roleSinceNs, from.atNs)
-    )
-      deposeLeader(node, from.atNs);
   for (const event of readStateChangingEvents(trace.database, from, atNs, kinds))
     reduceClusterState(state, event);
   state.atNs = atNs;

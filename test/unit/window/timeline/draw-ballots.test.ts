@@ -64,7 +64,7 @@ const won = ballot({
   ballot: 201,
   begunNs: 2.9e8,
   endedNs: 6e8,
-  value: value('n2', 'the value that n2 accepted in ballot 102'),
+  value: value('n2', 'the value that n2 accepted in ballot 1.n2'),
 });
 
 function drawn(ballots: readonly BallotRow[]) {

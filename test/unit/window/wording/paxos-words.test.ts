@@ -89,11 +89,17 @@ describe('the filter line for a Paxos run', () => {
 describe('an event of a Paxos run', () => {
   it.each([
     [
-      { kind: 'role', from: 'follower', to: 'candidate', term: 301, reason: 'no leader known in ballot 203' },
+      {
+        kind: 'role',
+        from: 'follower',
+        to: 'candidate',
+        term: 301,
+        reason: 'no leader known in ballot 2.n3',
+      },
       'n1 prepares ballot 3.n1: no leader known in ballot 2.n3',
     ],
     [
-      { kind: 'vote', candidate: 'n3', term: 303, reason: 'above ballot 201' },
+      { kind: 'vote', candidate: 'n3', term: 303, reason: 'above ballot 2.n1' },
       'n1 promises ballot 3.n3 to n3: above ballot 2.n1',
     ],
     [
@@ -102,7 +108,7 @@ describe('an event of a Paxos run', () => {
     ],
     [{ kind: 'commit', from: 3, to: 4, hash: 1 }, 'n1 knows that slot 4 is chosen, as are all earlier slots'],
     [
-      { kind: 'refuse', what: 'Accept', peer: 'n2', reason: 'ballot 202 is below 303' },
+      { kind: 'refuse', what: 'Accept', peer: 'n2', reason: 'ballot 2.n2 is below 3.n3' },
       'n1 rejects Accept from n2: ballot 2.n2 is below 3.n3',
     ],
     [{ kind: 'apply', from: 3, to: 4, hash: 1 }, 'n1 applies slots 3–4'],
@@ -218,7 +224,7 @@ describe('a Paxos message', () => {
         kind: 'refuse',
         what: 'Accept',
         peer: 'n3',
-        reason: 'ballot 403 is below 502',
+        reason: 'ballot 4.n3 is below 5.n2',
       }),
       text: '',
     };

@@ -5,7 +5,7 @@ import { buildValueArraySql, readColumns } from '../columns.ts';
 import { readClientHistory } from './backlog.ts';
 import { ANSWERED_FLAG } from './client-impact.ts';
 import { AND_IS_WRITE } from './operations.ts';
-import { buildQueuedSql } from './queued-time.ts';
+import { QUEUED_NS } from './queued-time.ts';
 import { SAMPLED_WRITES, sampleWrites } from './sample-writes.ts';
 
 /** No comparison calls a faster write slow on its own, so those need no sorting. */
@@ -20,8 +20,7 @@ export function queryWriteTimings(
   trace: QueryableTrace,
   { ranges, limit }: QueryParams<'writeTimings'>,
 ): QueryResult<'writeTimings'> {
-  const queuedSql =
-    readClientHistory(trace).periods.length > 0 ? `coalesce(${buildQueuedSql(trace)}, 0)` : '0';
+  const queuedSql = readClientHistory(trace).periods.length > 0 ? `coalesce(${QUEUED_NS}, 0)` : '0';
   const read = (selection: string, values: readonly number[], weight: number): WriteTimings => {
     const [invokedNs, tookNs, answered, queuedNs, clients, nodes] = readColumns(
       trace,

@@ -4,7 +4,6 @@ import type { LaneSegment, LeasePeriod } from '../../../model/queries/timeline-r
 import { compareNodeIds } from '../../../model/state/reducer.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getTraceEndNs } from '../state-at.ts';
-import { isSteppingDown } from '../stepping-down.ts';
 
 interface Window {
   fromNs: Nanoseconds;
@@ -66,12 +65,6 @@ function clippedRows(
       ORDER BY from_ns`,
     )
     .all({ node, fromNs, toNs }) as StoredLane[];
-  for (const [at, row] of rows.entries()) {
-    const before = rows[at - 1];
-    const mayBeDeposed = before === undefined || (before.role === 'leader' && before.term < row.term);
-    if (row.role === 'leader' && mayBeDeposed && isSteppingDown(trace, node, row.fromNs, row.fromNs))
-      row.role = 'follower';
-  }
   const [first] = rows;
   const last = rows[rows.length - 1];
   if (first !== undefined && first.fromNs < fromNs) first.fromNs = fromNs;
