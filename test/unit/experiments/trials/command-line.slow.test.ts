@@ -33,7 +33,7 @@ describe('quorum-lab experiment', () => {
         expect.arrayContaining(['trials', 'p10', 'p50', 'p90', 'max', 'mean', 'splitVoteRate', 'ksDistance']),
       );
     expect(report.points[5]).toMatchObject({ trials: 10, censored: 0, failed: 0 });
-    expect(report).toMatchObject({ comparedWith: { range: '150-150' } });
+    expect(report).toMatchObject({ comparedWith: { range: '150-151' } });
 
     const brief = await callCli('experiment', 'election-latency', ...few);
     expect(brief.stdout.replace(folder, '')).toMatch(/^The median time to elect(.{0,100}\n){1,35}$/);
