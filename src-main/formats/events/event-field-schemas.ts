@@ -260,6 +260,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     expected: optional(sensitiveField),
     stale: optional(booleanField),
     waitedNs: optional(numberField),
+    lateNs: optional(numberField),
     written: optional(
       recordOf({ f: protocolTextField, key: optional(sensitiveField), value: optional(ednField) }),
     ),

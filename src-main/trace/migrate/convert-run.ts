@@ -20,7 +20,7 @@ const field = (column: string, name: string): string =>
 export function convertRun(database: SqliteDatabase): void {
   addBehaviourOptions(database);
   addLostWriteCounts(database);
-  removeTimerLateness(database);
+  separateTimerLateness(database);
   markDiscardedCalls(database);
   convertStates(database);
 }
@@ -41,11 +41,12 @@ function addLostWriteCounts(database: SqliteDatabase): void {
 
 /**
  * On real processes, the wait for a free client included the lateness of the lab's timer, and so was never 0. A short
- * wait is real only if the client was still busy when the operation was due.
+ * wait is real only if the client was still busy when the operation was due. Any other moves to `lateNs`.
  */
-function removeTimerLateness(database: SqliteDatabase): void {
+function separateTimerLateness(database: SqliteDatabase): void {
   const waitedNs = field('body', 'waitedNs');
-  database.exec(`UPDATE event SET body = json_set(body, '$.waitedNs', 0) WHERE kind = 'invoke' AND CASE
+  database.exec(`UPDATE event SET body = json_set(body, '$.waitedNs', 0, '$.lateNs', ${waitedNs})
+    WHERE kind = 'invoke' AND CASE
     WHEN EXISTS (SELECT 1 FROM event WHERE kind = 'run-started' AND ${field('body', 'simulated')} IS NOT NULL) THEN FALSE
     WHEN (SELECT ${waitedNs} AS ns FROM event WHERE kind = 'invoke' AND ns NOT NULL ORDER BY at_ns DESC LIMIT 1) > 0
     THEN ${waitedNs} BETWEEN 1 AND ${LATENESS_NS_MAX - 1} AND NOT EXISTS (

@@ -470,6 +470,8 @@ type OperationEvent =
       readonly stale?: boolean;
       /** In an open-loop workload, how long the call waited for a free client. */
       readonly waitedNs?: Nanoseconds;
+      /** How late the lab's timer started the call. Only converted traces have it. */
+      readonly lateNs?: Nanoseconds;
       /**
        * The original call in an imported history: its function name, its key if given separately, and its EDN
        * value unless that was too long to keep.

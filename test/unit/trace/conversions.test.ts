@@ -96,6 +96,7 @@ it.each([
   const values = (kind: string, field: string): unknown[] =>
     select(file, `SELECT body ->> '$.${field}' FROM event WHERE kind = '${kind}' ORDER BY at_ns`).flat();
   expect(values('invoke', 'waitedNs')).toEqual([0, 2 * MS, 0]);
+  expect(values('invoke', 'lateNs')).toEqual([MS, null, MS]);
   expect(values('refuse', 'reasonCode')).toEqual(['log-behind']);
   expect(values('verdict', 'rules[0].checked')).toEqual([3]);
   expect(withTrace(file, (trace) => trace.query('info', {}).options)).toMatchObject({

@@ -180,7 +180,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   invoke: {
     by: 'load',
-    says: 'A client started an operation. `waitedNs` is how long a call of a workload with a rate waited for a free client. In an imported history, `written` is the original call (`f`, `key`, and `value` as EDN text)',
+    says: 'A client started an operation. `waitedNs` is how long a call of a workload with a rate waited for a free client. A converted trace has the lateness of the lab’s timer in `lateNs`. In an imported history, `written` is the original call (`f`, `key`, and `value` as EDN text)',
   },
   complete: {
     by: 'load',
