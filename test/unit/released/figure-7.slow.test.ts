@@ -11,6 +11,7 @@ const { refused } = groups.find(({ names }) => names.includes('figure-7'))!;
 /** These change the logs or the elections, so no release met the expectations with them. */
 const UNMET = [
   '--bug ack-before-durable',
+  '--bug no-log-check',
   '--option advanceOnRestart=true',
   '--option checkQuorum=true',
   '--option priorities.n1=1000',
