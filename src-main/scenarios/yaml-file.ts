@@ -43,12 +43,16 @@ export function readStoredYaml<T>(file: string, text: string, schema: z.ZodType<
 
 /** Returns `file:line:column` of the field at `path` in valid YAML text. */
 export function getYamlFieldLocation(file: string, text: string, path: readonly PropertyKey[]): string {
-  return formatLocation(file, text, locateFlaw(parseDocument(text), text, { path, isKey: true }).from);
+  return formatLocation(file, text, findFieldOffset(text, path));
 }
 
 /** Returns the line, from 1, of the field at `path` in valid YAML text. */
 export function getYamlFieldLine(text: string, path: readonly PropertyKey[]): number {
-  return text.slice(0, locateFlaw(parseDocument(text), text, { path, isKey: true }).from).split('\n').length;
+  return text.slice(0, findFieldOffset(text, path)).split('\n').length;
+}
+
+function findFieldOffset(text: string, path: readonly PropertyKey[]): number {
+  return locateFlaw(parseDocument(text), text, { path, isKey: true }).from;
 }
 
 /** Creates the error for a range of the text. The range ends with its line by default. */

@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
+import { toCanonicalJson } from '../../text/records.ts';
 import type { ChangedFile } from '../model/results.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import { areEquivalentScenarios } from './scenario-texts.ts';
@@ -71,9 +72,5 @@ function hashProfile(name: string): string {
 
 /** The order of an object's keys does not count. */
 export function hashJson(value: unknown): string {
-  const sortKeys = (_: string, part: unknown): unknown =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([one], [other]) => (one < other ? -1 : 1)))
-      : part;
-  return createHash('sha256').update(JSON.stringify(value, sortKeys)).digest('hex');
+  return createHash('sha256').update(toCanonicalJson(value)).digest('hex');
 }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { formatBallot } from '../../consensus/paxos/ballots.ts';
 import { isRecord } from '../../text/records.ts';
 import type { EventPayload, SourceId } from '../model/events.ts';
+import { hasBallots } from '../model/protocols/protocols.ts';
 import { WARNINGS_QUIET_NS } from '../model/server-warnings.ts';
 import { readRunProtocol } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -16,9 +17,7 @@ const ENCODED_BALLOT = /(?<=\b(?:ballot|below|this is) )\d{3,}\b(?!\.n\d)/g;
 /** Leaves a current event as it is. */
 export function convertEvent(payload: EventPayload, source: SourceId, protocol: string): EventPayload {
   const format = (text: string): string =>
-    protocol.endsWith('paxos')
-      ? text.replace(ENCODED_BALLOT, (ballot) => formatBallot(Number(ballot)))
-      : text;
+    hasBallots(protocol) ? text.replace(ENCODED_BALLOT, (ballot) => formatBallot(Number(ballot))) : text;
   // A burst of warnings was recorded when it had ended.
   if (payload.kind === 'complaint')
     return {

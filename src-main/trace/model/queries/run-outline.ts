@@ -3,6 +3,7 @@
  * outline is the sequence of its significant events. It keeps what each node did, in which order and on which
  * log entries, and omits times, process ids, causes and reason texts. This module does no I/O.
  */
+import { toCanonicalJson } from '../../../text/records.ts';
 import type { EventId, EventKind, Nanoseconds, TraceEvent } from '../events.ts';
 
 /**
@@ -63,7 +64,7 @@ function electionKey(event: TraceEvent): string | undefined {
     case 'vote':
       return `vote ${event.candidate} ${event.term}`;
     case 'configuration':
-      return `configuration ${event.stage} ${event.index} ${canonicalJson(event.configuration)}`;
+      return `configuration ${event.stage} ${event.index} ${toCanonicalJson(event.configuration)}`;
     case 'transfer':
       return `transfer ${event.stage} ${event.to}`;
     case 'node-started':
@@ -76,7 +77,7 @@ function electionKey(event: TraceEvent): string | undefined {
     case 'process-resumed':
       return `${event.kind} ${event.node}`;
     case 'fault-started':
-      return `fault ${event.fault} ${event.type} ${event.targets.join()} ${canonicalJson(event.parameters)}`;
+      return `fault ${event.fault} ${event.type} ${event.targets.join()} ${toCanonicalJson(event.parameters)}`;
     case 'fault-ended':
       return `fault over ${event.fault}`;
     default:
@@ -105,15 +106,6 @@ function logKey(event: TraceEvent): string | undefined {
     default:
       return undefined;
   }
-}
-
-/** Serializes a value as JSON with sorted keys, so that equal values give equal strings. */
-function canonicalJson(value: unknown): string {
-  return JSON.stringify(value, (_key, part: unknown) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
 }
 
 /**
