@@ -16,7 +16,7 @@ import {
   runClaimExperiments,
 } from '../../experiments/claims/run-claims.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
-import { ResultsFileError } from '../../experiments/trials/results-file.ts';
+import { ResultsFileError } from '../../experiments/trials/results-format.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { formatClaims } from './format-claims.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';

@@ -18,7 +18,8 @@ import {
   getResultsFilePath,
   type ResultsLocation,
 } from '../../experiments/trials/results-location.ts';
-import { ResultsFile, ResultsFileError } from '../../experiments/trials/results-file.ts';
+import { ResultsFile } from '../../experiments/trials/results-file.ts';
+import { ResultsFileError } from '../../experiments/trials/results-format.ts';
 import { findShards, mergeShards, openMergedResults } from '../../experiments/shards/merge.ts';
 import { findSubmissionGaps, type Submission } from '../../experiments/shards/submission.ts';
 import type { Shard } from '../../experiments/trials/shard.ts';

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
 import { describeCorrections, describeReuse } from '../../experiments/model/result-changes.ts';
-import { ResultsFileError } from '../../experiments/trials/results-file.ts';
+import { ResultsFileError } from '../../experiments/trials/results-format.ts';
 import {
   ANSWER_FILE,
   identifyInput,

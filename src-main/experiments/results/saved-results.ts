@@ -13,7 +13,7 @@ import {
   experimentRunSettingsSchema,
   prepareToReadResults,
   type ExperimentRunSettings,
-} from '../trials/results-file.ts';
+} from '../trials/results-format.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import {
   readCorrections,

@@ -7,7 +7,8 @@ import { ExperimentResultsDatabase } from '../results/saved-results.ts';
 import { findRecordedExperiment } from '../results/stored-experiment.ts';
 import { readStoredOutline } from '../results/stored-outline.ts';
 import { getMaxTrialCount, type ExperimentOutline } from '../trials/experiment.ts';
-import { ResultsFile, ResultsFileError } from '../trials/results-file.ts';
+import { ResultsFile } from '../trials/results-file.ts';
+import { ResultsFileError } from '../trials/results-format.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import {
   countRequiredTrials,

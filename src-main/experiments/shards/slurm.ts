@@ -5,7 +5,8 @@ import path from 'node:path';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs } from '../trials/fingerprint.ts';
-import { createOtherCodeError, ResultsFileError } from '../trials/results-file.ts';
+import { createOtherCodeError } from '../trials/results-file.ts';
+import { ResultsFileError } from '../trials/results-format.ts';
 import { describeStudyDifference, isFinishedWith, readStoredResults } from './stored-shard.ts';
 import { createSubmission, hashBriefly, type Submission } from './submission.ts';
 

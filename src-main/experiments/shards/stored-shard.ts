@@ -10,7 +10,7 @@ import {
   prepareToReadResults,
   ResultsFileError,
   type ExperimentRunSettings,
-} from '../trials/results-file.ts';
+} from '../trials/results-format.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { readCorrections } from '../trials/results-tables.ts';
 

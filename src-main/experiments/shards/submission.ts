@@ -4,7 +4,7 @@ import { FileError } from '../../scenarios/text-file.ts';
 import { getCodeIdentity } from '../trials/code-identity.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs, hashJson } from '../trials/fingerprint.ts';
-import { experimentRunSettingsSchema } from '../trials/results-file.ts';
+import { experimentRunSettingsSchema } from '../trials/results-format.ts';
 import type { ShardGaps } from './merge.ts';
 import { isFinishedWith, readStoredResults } from './stored-shard.ts';
 

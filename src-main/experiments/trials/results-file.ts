@@ -2,11 +2,9 @@
 import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
-import { z } from 'zod';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
 import { MEASURE_REVISIONS } from '../measures/revisions.ts';
-import { upgradeResults } from '../migrate/upgrade-results.ts';
 import { formatChangedFiles } from '../model/result-changes.ts';
 import { formatSystems } from '../model/results.ts';
 import { getCodeIdentity } from './code-identity.ts';
@@ -19,6 +17,14 @@ import {
   listChangedProfiles,
 } from './fingerprint.ts';
 import {
+  isEmptyDatabase,
+  isOldVersion,
+  markAsResults,
+  prepareToReadResults,
+  ResultsFileError,
+  type ExperimentRunSettings,
+} from './results-format.ts';
+import {
   ORIGIN_TABLE,
   readCorrections,
   readPointSystems,
@@ -27,45 +33,8 @@ import {
   RESULTS_TABLES,
 } from './results-tables.ts';
 import { describeUnmet } from './rule-checks.ts';
-import { formatShard, SHARDS_MAX, type Shard } from './shard.ts';
+import { formatShard, type Shard } from './shard.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
-
-/** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
-const APPLICATION_ID = 0x514c6578;
-const VERSION = 3;
-
-/**
- * The settings needed to resume an experiment: the number of trials per grid point, the indexes of the
- * selected grid points, and the quantiles and measures to report.
- */
-export const experimentRunSettingsSchema = z.object({
-  trials: z.union([
-    z.number(),
-    z.object({ atLeast: z.number(), atMost: z.number(), medianWithin: z.number() }),
-  ]),
-  chosen: z.array(z.number()),
-  quantiles: z.array(z.number()),
-  measures: z.array(z.string()),
-  /** Set if the file contains only one shard. */
-  shard: z.object({ index: z.int().min(1), count: z.int().min(1).max(SHARDS_MAX) }).optional(),
-  /** For a shard: the name of the experiment on the command line, which the merge reports. */
-  name: z.string().optional(),
-  /** The number of shards, if the file was written by merging them. */
-  mergedShards: z.number().optional(),
-  /** A hash of each profile's options, by its name. */
-  profiles: z.record(z.string(), z.string()),
-  /** The name of the built-in experiment, or null for any other. */
-  builtIn: z.string().nullable(),
-  /** For What if: the names of the input files, and a hash of the model that the lab made of them. */
-  input: z.object({ names: z.array(z.string()), hash: z.string() }).optional(),
-});
-export type ExperimentRunSettings = z.infer<typeof experimentRunSettingsSchema>;
-
-/**
- * Thrown if the file is not a results file, belongs to another experiment, or is in use. The message says
- * what to do.
- */
-export class ResultsFileError extends Error {}
 
 interface ResultsMetadata {
   /** The text of the experiment file. */
@@ -266,8 +235,7 @@ export class ResultsFile {
     const { text, versions, machine, shard, mergedShards, fingerprint } = head;
     const { title, engine, seed, points } = experiment;
     this.#database.transaction(() => {
-      this.#database.pragma(`application_id = ${APPLICATION_ID}`);
-      this.#database.pragma(`user_version = ${VERSION}`);
+      markAsResults(this.#database);
       for (const statement of RESULTS_TABLES) this.#database.exec(statement);
       if ((shard ?? mergedShards) !== undefined) this.#database.exec(ORIGIN_TABLE);
       this.#database
@@ -412,7 +380,7 @@ export function classifyInterruptedRun(
     if (row.finished_at !== null || isRecorderAlive(row.pid, row.token)) return undefined;
     const { shard, mergedShards } = readPart(row);
     if ((shard ?? mergedShards) !== undefined) return undefined;
-    const isOtherCode = readVersion(database) < VERSION || readCorrections(database) !== undefined;
+    const isOtherCode = isOldVersion(database) || readCorrections(database) !== undefined;
     if (!isOtherCode && isOfExperiment(database, row, experiment)) return 'same';
     const stored = readPointSystems(database);
     if (experiment.points.some(({ system }, at) => system?.id !== stored[at]?.id)) return undefined;
@@ -442,35 +410,11 @@ interface ExperimentRow {
   token: string | null;
 }
 
-/** Lets a connection read results of any version. Throws if the database is not a results file, or is too new. */
-export function prepareToReadResults(database: SqliteDatabase): void {
-  if (readVersion(database) < VERSION) upgradeResults(database);
-}
-
-function readVersion(database: SqliteDatabase): number {
-  if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
-    throw new Error('it is a different kind of database');
-  const version = Number(database.pragma('user_version', { simple: true }));
-  if (version > VERSION)
-    throw new ResultsFileError(
-      `${database.name} was written by a newer version of Quorum Lab (results version ${version}; this version supports ${VERSION}). Update Quorum Lab, or choose another folder with --out.`,
-    );
-  return version;
-}
-
-/** True for a new file, and for one whose writer was killed before it created the tables. */
-export function isEmptyDatabase(database: SqliteDatabase): boolean {
-  return (
-    database.pragma('application_id', { simple: true }) === 0 &&
-    database.prepare('SELECT count(*) FROM sqlite_schema').pluck().get() === 0
-  );
-}
-
 function openResultsDatabase(file: string): SqliteDatabase {
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file);
-    if (!isEmptyDatabase(database) && readVersion(database) < VERSION) throw createOtherCodeError(file);
+    if (!isEmptyDatabase(database) && isOldVersion(database)) throw createOtherCodeError(file);
     database.pragma('journal_mode = WAL');
     return database;
   } catch (error) {

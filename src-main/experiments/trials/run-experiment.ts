@@ -4,7 +4,8 @@
  */
 import path from 'node:path';
 import { getCodeIdentity, readCodeIdentity } from './code-identity.ts';
-import { ResultsFileError, type ResultsFile } from './results-file.ts';
+import type { ResultsFile } from './results-file.ts';
+import { ResultsFileError } from './results-format.ts';
 import { runTrialPool } from './worker-pool.ts';
 import { getMaxTrialCount, getMinTrialCount, type Experiment, type ExperimentOutline } from './experiment.ts';
 import { selectTracesToKeep } from './outliers.ts';

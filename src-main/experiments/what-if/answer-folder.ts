@@ -10,7 +10,7 @@ import type { WhatIfResult } from '../model/what-if.ts';
 import { withStoredResults } from '../results/saved-results.ts';
 import { hashJson } from '../trials/fingerprint.ts';
 import { findCorrections } from '../trials/provenance.ts';
-import { ResultsFileError, type ExperimentRunSettings } from '../trials/results-file.ts';
+import { ResultsFileError, type ExperimentRunSettings } from '../trials/results-format.ts';
 import type { IncidentModel } from './incident-model.ts';
 import { whatIfResultSchema } from './saved-what-ifs.ts';
 

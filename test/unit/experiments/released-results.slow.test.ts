@@ -15,7 +15,8 @@ import { MEASURE_REVISIONS } from '../../../src-main/experiments/measures/revisi
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 import { ExperimentResultsDatabase } from '../../../src-main/experiments/results/saved-results.ts';
 import { loadStoredExperiment } from '../../../src-main/experiments/results/stored-experiment.ts';
-import { prepareToReadResults, ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
+import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
+import { prepareToReadResults } from '../../../src-main/experiments/trials/results-format.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
