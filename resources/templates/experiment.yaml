@@ -17,7 +17,7 @@ scenario:
 
 grid:
   nodes: [3, 5, 7]
-  # Packet loss. 0% means no fault.
+  # Message loss. 0% means no fault.
   loss: [0%, 10%]
 trials: 100
 quantiles: [50, 90]

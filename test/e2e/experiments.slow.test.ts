@@ -219,7 +219,7 @@ inAnyWindow('the default answer', (open) => {
 });
 
 inAnyWindow('a new experiment', (open) => {
-  it('sweeps packet loss from zero, exports the chosen axes, and leads back to its file', async () => {
+  it('sweeps message loss from zero, exports the chosen axes, and leads back to its file', async () => {
     const window = await open();
     const { page } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });

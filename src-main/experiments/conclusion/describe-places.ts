@@ -10,7 +10,7 @@ export const PLACES_MAX = 3;
 
 /** The words that a list need not repeat: `with a load of 120 and 150`, `when the leader is killed or is paused`. */
 const SHARED_START = /^(?:with (?:an? .* of |\S+ = |the [^"]* (?="))?|when \S+ \S+ (?=\S))/;
-const SHARED_END = /(?<=\d%) (?:packet )?loss$/;
+const SHARED_END = /(?<=\d%) (?:message |packet )?loss$/;
 
 /** Names a few rows as a condition, such as `with 3 nodes and 4 nodes`. More are counted, and named by what they share. */
 export function describePlaces(rows: readonly Labelled[], conjunction: 'and' | 'or' = 'and'): string {

@@ -31,7 +31,8 @@ export function formatGridPointTitle({ labels }: Labelled): string {
 /** The parameters whose values, such as `etcd`, are clear without the parameter's name. */
 const SELF_EXPLANATORY: ReadonlySet<string> = new Set(['system', 'protocol', 'profile']);
 /** A value and its parameter that read well without an equals sign. */
-const READS_AS_AMOUNT = /^(?:(?!1 )\d+ (?:nodes|servers|clients|groups|bytes)|[\d.]+% (?:packet )?loss)$/;
+const READS_AS_AMOUNT =
+  /^(?:(?!1 )\d+ (?:nodes|servers|clients|groups|bytes)|[\d.]+% (?:message |packet )?loss)$/;
 /** The names that fit into "a … of 50 ms". Only a noun from the file's `names` can have a space. */
 const READS_AS_NOUN = /^(?:pause|delay|timeout|load|\S+ .*)$/;
 const PROTOCOL_TITLES: ReadonlyMap<string, string> = new Map([

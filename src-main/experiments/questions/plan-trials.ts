@@ -149,7 +149,7 @@ function planLinkFaults(question: Question): Part[] {
   if (varies(question, 'loss'))
     parts.push({
       yaml: ['loss: { on: all, share: <loss> }'],
-      text: 'The packet loss applies to all messages between nodes.',
+      text: 'The message loss applies to all messages between nodes.',
     });
   return parts;
 }

@@ -18,7 +18,7 @@ export type QuestionMeasure = keyof typeof QUESTION_MEASURES;
 export const QUESTION_PARAMETERS = {
   nodes: 'nodes',
   delay: 'network delay',
-  loss: 'packet loss',
+  loss: 'message loss',
   fsync: 'disk sync time',
   load: 'load',
   bytes: 'value size',

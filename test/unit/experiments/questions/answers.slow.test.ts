@@ -85,7 +85,7 @@ describe('a simulated answer', () => {
     expect(hints).toContain(' --system etcd ');
   });
 
-  it('mentions the tail of the writes under packet loss', async () => {
+  it('mentions the tail of the writes under message loss', async () => {
     const { conclusion, limits } = await answer({
       scenario: {
         cluster: { nodes: 3, profile: 'etcd' },

@@ -100,7 +100,7 @@ describe('the median', () => {
 
 describe('the number of trials with', () => {
   it.each([
-    ['an election under packet loss', 20, ['leaderChanges', 'loss', { values: '1, 5%' }], [0, [10, 16]]],
+    ['an election under message loss', 20, ['leaderChanges', 'loss', { values: '1, 5%' }], [0, [10, 16]]],
     [
       'a new leader after a pause',
       30,
