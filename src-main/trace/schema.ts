@@ -109,10 +109,11 @@ export const SCHEMA_STATEMENTS: readonly string[] = [
     node TEXT,
     result TEXT,
     attempts INTEGER,
-    error TEXT
+    error TEXT,
+    due_ns INTEGER
   )`,
   'CREATE INDEX operation_by_invocation ON operation (invoked_ns)',
-  'CREATE INDEX operation_by_completion ON operation (completed_ns, outcome, invoked_ns)',
+  'CREATE INDEX operation_by_completion ON operation (completed_ns, outcome, invoked_ns, due_ns)',
   `CREATE TABLE fault (
     key INTEGER PRIMARY KEY,
     id TEXT NOT NULL UNIQUE,

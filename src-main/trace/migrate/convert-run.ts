@@ -21,6 +21,7 @@ export function convertRun(database: SqliteDatabase): void {
   addBehaviourOptions(database);
   addLostWriteCounts(database);
   separateTimerLateness(database);
+  setDueTimes(database);
   markDiscardedCalls(database);
   convertStates(database);
 }
@@ -54,6 +55,16 @@ function separateTimerLateness(database: SqliteDatabase): void {
       WHERE completed_ns BETWEEN at_ns - ${waitedNs} - ${LATENESS_NS_MAX} AND at_ns
         AND (completed_ns >= at_ns - ${waitedNs} OR outcome <> 'ok') AND client = ${field('body', 'client')}
     ) END`);
+}
+
+/** An operation whose `invoke` event was discarded keeps its due time. */
+function setDueTimes(database: SqliteDatabase): void {
+  database.exec(`UPDATE operation SET due_ns = invoked_ns - call.waited_ns
+    FROM (
+      SELECT ${field('body', 'operation')} AS id, max(0, cast(${field('body', 'waitedNs')} AS INTEGER)) AS waited_ns
+      FROM event WHERE kind = 'invoke'
+    ) AS call
+    WHERE operation.id = call.id AND due_ns <> invoked_ns - call.waited_ns`);
 }
 
 /** The first importers of histories kept only the calls of registers, and stored others as writes to the call's name. */

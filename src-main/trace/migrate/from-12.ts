@@ -1,4 +1,4 @@
-/** Migrates a trace from version 12, which had no history of its notes, and kept old data and credentials as they were recorded. */
+/** Migrates a trace from version 12, which had no due times and no history of its notes, and kept old data and credentials as they were recorded. */
 import { getExpectedSchemaObjects, SCHEMA_STATEMENTS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { convertRun } from './convert-run.ts';
@@ -7,7 +7,12 @@ import { correctStoredLogs } from './stored-logs.ts';
 /** The schema of versions 9 to 12, exactly as every trace of those versions stores it. */
 export const SCHEMA_V12: readonly string[] = SCHEMA_STATEMENTS.filter(
   (statement) => !statement.startsWith('CREATE TABLE replaced_note'),
-).map((statement) => statement.replace(',\n    edited_at TEXT', ''));
+).map((statement) =>
+  statement
+    .replace(',\n    edited_at TEXT', '')
+    .replace(',\n    due_ns INTEGER', '')
+    .replace(', due_ns)', ')'),
+);
 
 export function migrateFromVersion12(database: SqliteDatabase): void {
   const schema = getExpectedSchemaObjects();
@@ -16,7 +21,13 @@ export function migrateFromVersion12(database: SqliteDatabase): void {
     ${schema.get('bookmark')};
     INSERT INTO bookmark SELECT *, NULL FROM old_bookmark;
     DROP TABLE old_bookmark;
-    ${schema.get('replaced_note')}`);
+    ${schema.get('replaced_note')};
+    ALTER TABLE operation RENAME TO old_operation;
+    ${schema.get('operation')};
+    INSERT INTO operation SELECT *, invoked_ns FROM old_operation;
+    DROP TABLE old_operation;
+    ${schema.get('operation_by_invocation')};
+    ${schema.get('operation_by_completion')}`);
   convertRun(database);
   correctStoredLogs(database);
 }

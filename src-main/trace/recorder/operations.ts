@@ -14,7 +14,7 @@ interface Operation {
   complete: CompleteEvent | undefined;
 }
 
-const INVOKE_COLUMNS = ['client', 'call', 'op_key', 'value', 'expected', 'stale', 'invoked_ns'];
+const INVOKE_COLUMNS = ['client', 'call', 'op_key', 'value', 'expected', 'stale', 'invoked_ns', 'due_ns'];
 const COMPLETE_COLUMNS = ['completed_ns', 'outcome', 'log_index', 'node', 'result', 'attempts', 'error'];
 
 export class OperationTableWriter {
@@ -77,10 +77,14 @@ export class OperationTableWriter {
   }
 }
 
+function getDueNs({ atNs, waitedNs = 0 }: InvokeEvent): Nanoseconds {
+  return atNs - Math.max(0, Math.trunc(waitedNs));
+}
+
 function invocation(event: InvokeEvent | undefined): unknown[] {
-  if (event === undefined) return [null, null, null, null, null, null, null];
+  if (event === undefined) return INVOKE_COLUMNS.map(() => null);
   const { client, call, key, value, expected, stale, atNs } = event;
-  return [client, call, key, value ?? null, expected ?? null, stale === true ? 1 : 0, atNs];
+  return [client, call, key, value ?? null, expected ?? null, stale === true ? 1 : 0, atNs, getDueNs(event)];
 }
 
 function completion(event: CompleteEvent | undefined): unknown[] {

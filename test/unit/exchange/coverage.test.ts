@@ -13,7 +13,7 @@ import { listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 import { etcdLog } from '../server-logs/written-logs.ts';
-import { dropNoteHistory } from '../../support/drop-note-history.ts';
+import { downgradeTables } from '../../support/downgrade-tables.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -58,7 +58,7 @@ describe('coverage', () => {
     const file = folder.file('qlab');
     copyFileSync(logs, file);
     const database = openDatabase(file);
-    dropNoteHistory(database);
+    downgradeTables(database);
     for (const table of listTableNames())
       if (!getSchemaForVersion(5)?.has(table)) database.exec(`DROP TABLE IF EXISTS ${table}`);
     database.exec('DROP TABLE fault; PRAGMA user_version = 5');

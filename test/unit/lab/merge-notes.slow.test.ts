@@ -8,7 +8,7 @@ import { ImportExportManager } from '../../../src-main/lab/files/transfers.ts';
 import { SavedRuns } from '../../../src-main/lab/runs/saved-runs.ts';
 import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { dropNoteHistory } from '../../support/drop-note-history.ts';
+import { downgradeTables } from '../../support/downgrade-tables.ts';
 import { sized } from '../../support/full-size.ts';
 import { TEST_SEED } from '../../support/seed.ts';
 import { Random } from '../../twins/random.ts';
@@ -153,7 +153,7 @@ it('keeps both texts if an older release edited a note, but not a text that was 
   for (const text of ['first', 'second']) await ada.add(text);
   const old = await folder.copied(ada.trace());
   const database = openDatabase(old);
-  dropNoteHistory(database);
+  downgradeTables(database);
   database.exec("UPDATE bookmark SET title = 'old edit', note = 'old edit' WHERE note = 'first'");
   database.close();
   await ada.edit((await ada.notes())[1]!.id, 'new edit');

@@ -9,7 +9,7 @@ import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { election, IDS, start, type Happened } from '../server-logs/written-logs.ts';
 import { diagnose } from './report-helpers.ts';
-import { dropNoteHistory } from '../../support/drop-note-history.ts';
+import { downgradeTables } from '../../support/downgrade-tables.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -405,7 +405,7 @@ describe('the claims about server logs', () => {
   it('do not trust an open period in a trace that does not say what its logs cover', async () => {
     const file = await importLogs([...HEALTHY, ...losesQuorum(20_000), ...idle(50_000)]);
     const database = openDatabase(file);
-    dropNoteHistory(database);
+    downgradeTables(database);
     database.exec(`UPDATE event SET body = json_remove(body, '$.logs') WHERE kind = 'run-started';
       DROP TABLE outage; PRAGMA user_version = 8`);
     database.close();

@@ -11,7 +11,7 @@ import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { recoverFromSpools } from '../../../src-main/trace/repair.ts';
 import { listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { dropNoteHistory } from '../../support/drop-note-history.ts';
+import { downgradeTables } from '../../support/downgrade-tables.ts';
 import { ExchangeFolder, sampleStates, withTrace } from '../exchange/exchange-helpers.ts';
 import { simulate } from '../report/report-helpers.ts';
 import { elect, MS, sampleHeader, SampleRun, startNode } from './sample-run.ts';
@@ -27,7 +27,7 @@ function toVersion12(trace: string, sql = '', ...values: unknown[]): string {
   const database = openDatabase(file);
   if (values.length > 0) database.prepare(sql).run(...values);
   else database.exec(sql);
-  dropNoteHistory(database);
+  downgradeTables(database);
   database.close();
   return file;
 }
@@ -97,6 +97,7 @@ it.each([
     select(file, `SELECT body ->> '$.${field}' FROM event WHERE kind = '${kind}' ORDER BY at_ns`).flat();
   expect(values('invoke', 'waitedNs')).toEqual([0, 2 * MS, 0]);
   expect(values('invoke', 'lateNs')).toEqual([MS, null, MS]);
+  expect(select(file, 'SELECT due_ns / 1e6 FROM operation ORDER BY id').flat()).toEqual([110, 113, 160]);
   expect(values('refuse', 'reasonCode')).toEqual(['log-behind']);
   expect(values('verdict', 'rules[0].checked')).toEqual([3]);
   expect(withTrace(file, (trace) => trace.query('info', {}).options)).toMatchObject({

@@ -115,6 +115,8 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       result: '',
       attempts: '',
       error: '',
+      due_ns:
+        'when the operation was due: `invoked_ns` minus its wait for a free client. Its latency is `completed_ns - due_ns`',
     },
   },
   fault: {

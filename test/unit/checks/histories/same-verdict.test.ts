@@ -6,7 +6,7 @@ import { readHistory } from '../../../../src-main/checks/histories/read-history.
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { dropNoteHistory } from '../../../support/drop-note-history.ts';
+import { downgradeTables } from '../../../support/downgrade-tables.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
 import { checkFileAndTrace, type HistoryResult } from './check-file-and-trace.ts';
 
@@ -196,7 +196,7 @@ describe('a history and its imported trace', () => {
       const { out } = await folder.imported(folder.write('edn', edn(...calls)));
       const database = openDatabase(out);
       database.exec("UPDATE event SET body = json_remove(body, '$.written')");
-      dropNoteHistory(database);
+      downgradeTables(database);
       database.close();
       return (await checkTrace(out)).linearizability;
     };

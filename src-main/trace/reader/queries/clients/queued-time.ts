@@ -5,10 +5,10 @@ import type { TimedOperation } from '../../../model/load/operation-log.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { ANSWERED_FLAG } from './client-impact.ts';
+import { IS_MANUAL } from './operations.ts';
 
-/** An SQL expression for the wait of a row of `operation`. It is null unless a rate scheduled the operation. */
-export const QUEUED_NS = `(SELECT max(0, cast(body ->> '$.waitedNs' AS INTEGER)) FROM event INDEXED BY event_by_kind
-  WHERE kind = 'invoke' AND at_ns = operation.invoked_ns AND json_valid(body) AND body ->> '$.operation' = operation.id LIMIT 1)`;
+/** An SQL expression for how long a row of `operation` waited for a free client. */
+export const QUEUED_NS = 'invoked_ns - due_ns';
 
 export function readQueuedNs(trace: QueryableTrace, id: OperationId): Nanoseconds {
   const queuedNs = trace.statement(`SELECT ${QUEUED_NS} FROM operation WHERE id = ?`).pluck().get(id);
@@ -17,7 +17,7 @@ export function readQueuedNs(trace: QueryableTrace, id: OperationId): Nanosecond
 
 /**
  * @param selection The rest of a query of `operation`, starting with `FROM`.
- * @param hasRate False to skip the search for waits, which is most of the work.
+ * @param hasRate False if no workload with a rate scheduled these operations. None schedules a manual operation.
  */
 export function readTimedOperations(
   trace: QueryableTrace,
@@ -32,7 +32,7 @@ export function readTimedOperations(
     'invoked_ns',
     'completed_ns',
     ANSWERED_FLAG,
-    hasRate ? QUEUED_NS : 'NULL',
+    hasRate ? `iif(${IS_MANUAL}, NULL, ${QUEUED_NS})` : 'NULL',
   ];
   const [ids, calls, outcomes, invokedNs, completedNs, answered, queuedNs] = readColumns(
     trace,

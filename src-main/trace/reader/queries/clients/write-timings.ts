@@ -2,7 +2,6 @@
 import type { QueryParams, QueryResult, WriteTimings } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
-import { readClientHistory } from './backlog.ts';
 import { ANSWERED_FLAG } from './client-impact.ts';
 import { AND_IS_WRITE } from './operations.ts';
 import { QUEUED_NS } from './queued-time.ts';
@@ -20,11 +19,10 @@ export function queryWriteTimings(
   trace: QueryableTrace,
   { ranges, limit }: QueryParams<'writeTimings'>,
 ): QueryResult<'writeTimings'> {
-  const queuedSql = readClientHistory(trace).periods.length > 0 ? `coalesce(${QUEUED_NS}, 0)` : '0';
   const read = (selection: string, values: readonly number[], weight: number): WriteTimings => {
     const [invokedNs, tookNs, answered, queuedNs, clients, nodes] = readColumns(
       trace,
-      ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG, queuedSql, 'client', 'node'].map(
+      ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG, QUEUED_NS, 'client', 'node'].map(
         buildValueArraySql,
       ),
       selection,
