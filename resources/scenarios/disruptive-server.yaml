@@ -17,6 +17,7 @@ cluster:
 
 workload:
   clients: 2
+  pause: 2ms to 12ms
 
 steps:
   - let: { $away: follower }

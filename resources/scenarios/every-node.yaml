@@ -15,6 +15,7 @@ cluster:
 
 workload:
   clients: 3
+  pause: 2ms to 12ms
   keys: 20
 
 steps:

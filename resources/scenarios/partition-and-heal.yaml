@@ -17,6 +17,7 @@ cluster:
 
 workload:
   clients: 8
+  pause: 2ms to 12ms
   keys: 100
   valueBytes: 64
 

@@ -13,6 +13,7 @@ cluster:
 
 workload:
   clients: 4
+  pause: 2ms to 12ms
   valueBytes: 100
 
 steps:

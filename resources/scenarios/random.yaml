@@ -23,6 +23,7 @@ cluster:
 
 workload:
   clients: 8
+  pause: 2ms to 12ms
   keys: 100
   valueBytes: 64
   readRatio: 0.3

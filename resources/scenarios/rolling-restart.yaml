@@ -17,6 +17,7 @@ cluster:
 
 workload:
   clients: 4
+  pause: 2ms to 12ms
 
 steps:
   - transfer: n3

@@ -23,6 +23,7 @@ cluster:
 
 workload:
   clients: 6
+  pause: 2ms to 12ms
   keys: 50
   valueBytes: 200
 

@@ -13,6 +13,7 @@ cluster:
 
 workload:
   clients: 8
+  pause: 2ms to 12ms
   keys: 100
 
 steps:

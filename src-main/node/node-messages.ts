@@ -226,12 +226,13 @@ export type MessageToLoadGenerator =
   /**
    * Sets the workload. `keys` is the number of distinct keys, and `readRatio` (0..1) is the fraction of
    * reads. The clients issue `perSecond` operations per second, or run in a closed loop if that is absent.
-   * Setting `clients` to 0 stops the workload.
+   * `pauseMs` is the think time in a closed loop. Setting `clients` to 0 stops the workload.
    */
   | {
       kind: 'workload';
       clients: number;
       perSecond?: number | undefined;
+      pauseMs?: { min: number; max: number } | undefined;
       keys: number;
       valueBytes: number;
       readRatio: number;

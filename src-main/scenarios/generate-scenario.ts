@@ -19,6 +19,7 @@ import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.
 import { toLogsField } from './language/given-logs-field.ts';
 import { createInitialNodeIds } from './language/names.ts';
 import { toZonesSection } from './language/zones.ts';
+import { toWorkloadField } from './language/workload.ts';
 
 /** The event kinds that are needed to generate the scenario. */
 export const REQUIRED_EVENT_KINDS = [
@@ -384,7 +385,7 @@ function plainAction(command: CommandOfKind): Step[] {
       return [{ leave: 'joint', ...(command.awaited === false && { awaited: false }) }];
     case 'workload': {
       const { kind: _, ...workload } = command;
-      return [{ workload }];
+      return [{ workload: toWorkloadField(workload) }];
     }
     case 'set-options':
       return [{ options: command.options }];

@@ -20,7 +20,7 @@ experiments:
       cluster: { nodes: 5, profile: raft-paper, options: { clientSessions: false } }
       steps:
         # Enough clients that some reach the majority. A client that contacts the minority gets no response.
-        - workload: { clients: 16 }
+        - workload: { clients: 16, perSecond: 200 }
         - wait: 20 operations acknowledged
         - let: { $old: leader, $companion: follower }
         - partition: { groups: [[$old, $companion], [rest]] }

@@ -18,6 +18,7 @@ cluster:
 
 workload:
   clients: 1
+  pause: 2ms to 12ms
 
 steps:
   - transfer: n1

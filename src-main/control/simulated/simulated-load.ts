@@ -12,12 +12,6 @@ import { drawWorkloadKey } from '../../simulation/groups/placement.ts';
 import { RoutingSession } from '../../simulation/groups/routing-session.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
-/**
- * A closed-loop client's think time between two operations. Without it, operations would dominate the
- * simulation.
- */
-const REST_MS = { min: 2, max: 12 };
-
 export class SimulatedLoadGenerator {
   readonly #session: Pick<ClientSession, 'call' | 'inFlight'>;
   readonly #workload: Workload;
@@ -29,7 +23,6 @@ export class SimulatedLoadGenerator {
     const { streams } = simulation;
     const clock = new VirtualClientClock(simulation.timeline);
     const random = streams.of('workload');
-    const restMs = (): number => REST_MS.min + random() * (REST_MS.max - REST_MS.min);
     const isRouted = simulation instanceof MultiGroupSimulation;
     this.#session = isRouted
       ? new RoutingSession(simulation, plan)
@@ -37,7 +30,7 @@ export class SimulatedLoadGenerator {
     const drawKey = isRouted
       ? (keys: number) => drawWorkloadKey(simulation.groups.length, keys, random)
       : undefined;
-    this.#workload = new Workload(this.#session, clock, random, { restMs, drawKey });
+    this.#workload = new Workload(this.#session, clock, random, { drawKey });
     // A journal has nothing to flush.
     this.#console = new ClientConsole(this.#session, clock, { flush: () => undefined });
     this.#woken = woken;

@@ -30,8 +30,6 @@ type Rule = (points: readonly LimitedPoint[], measure: MeasureTitleAndUnit) => s
 /** From this many operations per second, CPU time is a large part of the latency of real nodes. */
 const BUSY_RATE = 2_000;
 const LARGE_VALUE_BYTES = 16_384;
-const MEAN_CLIENT_PAUSE_SECONDS = 0.007;
-const NOTABLE_PAUSE_SHARE = 0.1;
 /** The fields of steps that add no delay of their own. */
 const CALM_FIELDS: ReadonlySet<string> = new Set(['at', 'after', 'wait', 'workload', 'transfer', 'end']);
 const NODE_FAULTS = ['kill', 'stop', 'pause', 'isolate', 'partition', 'slowDisk', 'slowApply', 'cpuStall'];
@@ -59,6 +57,7 @@ const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
     if (!isTimed(measure)) return undefined;
     const load = listVaried(points, [
       ({ workload }) => workload['perSecond'],
+      ({ workload }) => workload['pause'],
       // With a rate, more clients add no load.
       ({ workload }) => (workload['perSecond'] === undefined ? workload['clients'] : undefined),
       ({ cluster }) => cluster['groups'],
@@ -83,14 +82,6 @@ const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
     const isLarge = points.some(({ facts }) => Number(facts.workload['valueBytes']) >= LARGE_VALUE_BYTES);
     if (isLarge && isOfOperations(measure) && !hasStep(points, 'rate')) return sizes;
     return isTimed(measure) ? ifAny(sizes) : undefined;
-  },
-  'client-pause': (points, { id }) => {
-    const isPausing = ({ facts: { workload }, median }: LimitedPoint): boolean => {
-      const writers = Number(workload['clients']) * (1 - Number(workload['readRatio'] ?? 0));
-      const share = (MEAN_CLIENT_PAUSE_SECONDS * (median ?? 0)) / writers;
-      return workload['perSecond'] === undefined && share >= NOTABLE_PAUSE_SHARE;
-    };
-    return id === 'throughput' && points.some(isPausing) ? [] : undefined;
   },
   'leader-clients': (points, measure) => {
     const isOfClients = isOfOperations(measure) || measure.id === 'outage' || measure.id === 'downtime';

@@ -36,7 +36,8 @@ export function prepareDraft(
     const { workload } = owner;
     if (!isRecord(workload) || !(workload['clients'] ?? workload['perSecond'])) return owner;
     const clients = workload['clients'] && Math.max(Number(workload['clients']), clientsMin);
-    return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD_PER_SECOND } };
+    const { pause: _pause, ...kept } = workload;
+    return { ...owner, workload: { ...kept, clients, perSecond: LIGHT_LOAD_PER_SECOND } };
   };
   return {
     draft: { ...lighten(draft), steps: mapSteps(draft.steps, lighten) },

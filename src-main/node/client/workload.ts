@@ -16,6 +16,8 @@ export interface WorkloadSettings {
    * operation when the last one completes.
    */
   readonly perSecond?: number | undefined;
+  /** The range of a client's random think time before each operation in a closed loop. By default, there is none. */
+  readonly pauseMs?: { readonly min: Milliseconds; readonly max: Milliseconds } | undefined;
   readonly keys: number;
   /** The length of each written value. A value always contains the operation id, which makes it unique. */
   readonly valueBytes: number;
@@ -45,8 +47,6 @@ interface WorkloadOptions {
    * not reused. Defaults to 1.
    */
   readonly firstNumber?: number;
-  /** Returns a client's think time between calls in a closed loop. If absent, there is none. */
-  readonly restMs?: () => Milliseconds;
   /** Returns a random one of about `keys` keys. By default, the keys are `k0`, `k1` and so on. */
   readonly drawKey?: ((keys: number) => string) | undefined;
 }
@@ -66,7 +66,6 @@ export class Workload {
   readonly #clock: ClientClock;
   readonly #random: () => number;
   readonly #firstNumber: number;
-  readonly #restMs: (() => Milliseconds) | undefined;
   readonly #drawKey: (keys: number) => string;
   readonly #calls: CallSource | undefined;
   #shape: WorkloadSettings = { clients: 0, keys: 1, valueBytes: 0, readRatio: 0 };
@@ -77,6 +76,8 @@ export class Workload {
   readonly #begun: number[] = [];
   /** True at index n - 1 if client n has an operation in flight or is waiting to start the next one. */
   readonly #busy: boolean[] = [];
+  /** The clients that are in their think time. A timer cannot be cancelled, so a new set invalidates the timers. */
+  #pausing = new Set<number>();
   #arrivals: OpenLoopScheduler | undefined;
   /** If set, receives the outcome and latency of each operation. */
   meter: LatencyMeter | undefined;
@@ -88,13 +89,12 @@ export class Workload {
     session: Pick<ClientSession, 'call'>,
     clock: ClientClock,
     random: () => number,
-    { firstNumber = 1, restMs, calls, drawKey }: WorkloadOptions = {},
+    { firstNumber = 1, calls, drawKey }: WorkloadOptions = {},
   ) {
     this.#session = session;
     this.#clock = clock;
     this.#random = random;
     this.#firstNumber = firstNumber;
-    this.#restMs = restMs;
     this.#drawKey = drawKey ?? ((keys) => `k${Math.floor(random() * keys)}`);
     this.#calls = calls;
   }
@@ -111,9 +111,14 @@ export class Workload {
 
   /**
    * Changes the workload settings. Calls that were due under the old settings but have not started are
-   * cancelled.
+   * cancelled, and so are the pauses in progress if the think time changes.
    */
   set(shape: WorkloadSettings): void {
+    const { pauseMs } = this.#shape;
+    if (pauseMs?.min !== shape.pauseMs?.min || pauseMs?.max !== shape.pauseMs?.max) {
+      for (const client of this.#pausing) this.#busy[client - 1] = false;
+      this.#pausing = new Set();
+    }
     this.#shape = shape;
     for (const client of this.#arrivals?.end() ?? []) this.#busy[client - 1] = false;
     this.#arrivals = shape.perSecond === undefined ? undefined : this.#plan(shape.perSecond);
@@ -133,12 +138,18 @@ export class Workload {
   }
 
   #next(client: number): void {
-    if (this.#restMs === undefined || this.#arrivals !== undefined) {
+    const { pauseMs } = this.#shape;
+    if (pauseMs === undefined || this.#arrivals !== undefined) {
       this.#begin(client);
       return;
     }
     this.#busy[client - 1] = true;
-    this.#clock.after(this.#restMs(), () => this.#begin(client));
+    const pausing = this.#pausing.add(client);
+    this.#clock.after(pauseMs.min + this.#random() * (pauseMs.max - pauseMs.min), () => {
+      if (pausing !== this.#pausing) return;
+      pausing.delete(client);
+      this.#begin(client);
+    });
   }
 
   /**

@@ -10,6 +10,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { PreparedFork } from './fork-by-restore.ts';
 import { ForkRejectedError } from './fork-point.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
+import { toWorkloadField } from '../language/workload.ts';
 
 /**
  * Builds a scenario from the actions of a simulation schedule. Node references that are relative to the
@@ -44,7 +45,7 @@ export function convertActionsToScenario(
     version: 1,
     title,
     cluster: { nodes: nodes.length, profile: 'workshop', protocol, awaitLeader: false },
-    workload,
+    workload: toWorkloadField(workload),
     steps: [...steps, { at: durationText(endNs), end: 'run' }],
   };
   return parseScenario('--scenario', JSON.stringify(scenario));

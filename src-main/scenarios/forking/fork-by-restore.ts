@@ -26,6 +26,7 @@ import {
   type ForkPoint,
 } from './fork-point.ts';
 import { readReplaySource } from './fork-by-replay.ts';
+import { toWorkloadField } from '../language/workload.ts';
 
 /** Returns the text of a scenario that runs only the client workload for `forMs`. */
 export function createWorkloadOnlyScenario(title: string, workload: WorkloadRequest, forMs: number): string {
@@ -34,7 +35,7 @@ export function createWorkloadOnlyScenario(title: string, workload: WorkloadRequ
     version: 1,
     title: title.slice(0, 120),
     cluster: { nodes: 1, profile: 'workshop' },
-    workload,
+    workload: toWorkloadField(workload),
     steps: [{ after: `${forMs}ms`, end: 'run' }],
   });
 }

@@ -163,7 +163,21 @@ export const stepDelaySchema = stepDelayInputSchema.transform((given, context): 
     reportFlaw(context, { ...correction, message: `"${text}" is not a valid delay` });
     return z.NEVER;
   }
-  const ends = BETWEEN.exec(text)?.slice(1) ?? [given];
+  return parseTimeRange(given, context);
+});
+
+export const pauseInputSchema = z.union([z.string(), z.number()], {
+  error: 'expected a duration such as 10ms, or a range such as 2ms to 12ms',
+});
+
+/** The think time of a client: `10ms` or `2ms to 12ms`. Parses to a range in milliseconds. */
+export const pauseSchema = pauseInputSchema.transform((given, context) => {
+  const { min, max } = parseTimeRange(given, context);
+  return { min, max };
+});
+
+function parseTimeRange(given: string | number, context: z.RefinementCtx): StepDelay {
+  const ends = BETWEEN.exec(String(given).trim())?.slice(1) ?? [given];
   const [min, max = min] = ends.map((end) => {
     const ms = durationSchema.safeParse(end);
     if (ms.success) return ms.data;
@@ -171,7 +185,7 @@ export const stepDelaySchema = stepDelayInputSchema.transform((given, context): 
     return Number.NaN;
   });
   return ordered(min ?? Number.NaN, max ?? Number.NaN, 'ms', context);
-});
+}
 
 function ordered(min: number, max: number, unit: StepDelay['unit'], context: z.RefinementCtx): StepDelay {
   if (min > max)

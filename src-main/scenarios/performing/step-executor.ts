@@ -268,12 +268,15 @@ export class StepExecutor {
   setWorkload(changes: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
     const clients = countClients(this.#play.scenario, changes);
-    const { perSecond = own.perSecond, keys = own.keys, read = own.read } = changes;
+    // A rate replaces a pause, and a pause replaces a rate.
+    const { perSecond, pause } = (changes.perSecond ?? changes.pause) === undefined ? own : changes;
+    const { keys = own.keys, read = own.read } = changes;
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };
     const workload = {
       clients,
       ...rate,
+      ...(pause !== undefined && pause.max > 0 && { pauseMs: pause }),
       keys,
       valueBytes,
       readRatio,

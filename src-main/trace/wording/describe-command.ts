@@ -2,6 +2,7 @@
 import type { TraceEvent } from '../model/events.ts';
 import { describeRecordedFault } from './describe-fault.ts';
 import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
+import { isRecord } from '../../text/records.ts';
 import { capitalize } from '../../text/words.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { parseRecordedCommand } from '../model/commands/parse-recorded-command.ts';
@@ -220,10 +221,11 @@ function clientAction(fields: Fields): Action | undefined {
     case 'workload': {
       if (clients === 0) return ['stop', 'the workload'];
       const rate = perSecond === undefined ? '' : ` at ${text(perSecond)} operations per second`;
+      const pause = perSecond === undefined ? describePause(fields['pauseMs']) : '';
       const reads = read === undefined ? '' : `, with ${text(read)} reads`;
       return [
         'set',
-        `the workload to ${text(clients)} ${clients === 1 ? 'client' : 'clients'}${rate}${reads}`,
+        `the workload to ${text(clients)} ${clients === 1 ? 'client' : 'clients'}${rate}${pause}${reads}`,
       ];
     }
     default:
@@ -304,4 +306,9 @@ function text(value: unknown): string {
 function listOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   throw new TypeError('A field of the command is not a list.');
+}
+
+function describePause(range: unknown): string {
+  if (!isRecord(range)) return '';
+  return ` with a pause of ${[...new Set([range['min'], range['max']].map(text))].join(' to ')} ms`;
 }

@@ -3,7 +3,6 @@
 export type SimulationLimitId =
   | 'cpu-time'
   | 'bytes'
-  | 'client-pause'
   | 'leader-clients'
   | 'graceful-stop'
   | 'uncompared-profile'
@@ -36,11 +35,6 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
   bytes: {
     subject: 'the cost of bytes',
     text: 'The simulation charges no time for bytes, except on a link with a rate limit. Real nodes need longer to copy, send and store a large value.',
-    checkedOn: 'processes',
-  },
-  'client-pause': {
-    subject: 'clients without a pause',
-    text: 'Simulated closed-loop clients pause for 2 to 12 ms before each call. That pause lowers the throughput, and is not part of the cluster.',
     checkedOn: 'processes',
   },
   'leader-clients': {

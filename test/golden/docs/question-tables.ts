@@ -16,8 +16,6 @@ const SHOWN_IF = {
     'A time or the throughput is measured against the load. A latency or the throughput is measured against the number of nodes, against an option without any delay or fault, or at 2,000 operations per second or more.',
   bytes:
     'The size of the values varies, or a latency or the throughput is measured with values of 16 KiB or more.',
-  'client-pause':
-    'The throughput is measured without a rate, and the pause is at least a tenth of the clients’ time.',
   'leader-clients':
     'The clients are measured with the profile of etcd, Consul or Nomad, with zones or a fault on some of the nodes, and without `sendTo: leader`.',
   'graceful-stop': 'The profile is `etcd`, and a step may stop the leader.',

@@ -4,7 +4,11 @@ import { DURATION_PATTERN, durationInputSchema } from '../../../src-main/scenari
 import { listProfileNames } from '../../../src-main/scenarios/profile.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { SIZE_PATTERN, sizeInputSchema } from '../../../src-main/scenarios/size.ts';
-import { stepDelayInputSchema, fractionInputSchema } from '../../../src-main/scenarios/language/amounts.ts';
+import {
+  stepDelayInputSchema,
+  pauseInputSchema,
+  fractionInputSchema,
+} from '../../../src-main/scenarios/language/amounts.ts';
 import { CONDITION_EXAMPLES, conditionInputSchema } from '../../../src-main/scenarios/language/condition.ts';
 import { linkSelectorInputSchema } from '../../../src-main/scenarios/language/links.ts';
 import {
@@ -23,6 +27,15 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
       type: 'string',
       description: 'How long to wait: a duration, a range to pick from at random, or a number of heartbeats.',
       examples: ['2s', '1s to 2s', '2 to 3 heartbeats'],
+    },
+  ],
+  [
+    pauseInputSchema,
+    {
+      type: 'string',
+      description:
+        'A client’s think time before each request: a duration, or a range to pick from at random.',
+      examples: ['10ms', '2ms to 12ms'],
     },
   ],
   [

@@ -14,7 +14,7 @@ const START = `format: quorum-lab/scenario
 version: 1
 title: There and back
 cluster: { nodes: 5, profile: raft-paper, options: { preVote: true, snapshotEveryEntries: 40, snapshotKeepEntries: 10 } }
-workload: { clients: 3, keys: 5, readRatio: 0.3 }
+workload: { clients: 3, pause: 2ms to 12ms, keys: 5, readRatio: 0.3 }
 steps:
 `;
 

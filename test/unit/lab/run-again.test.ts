@@ -73,7 +73,7 @@ const CRASH = `format: quorum-lab/scenario
 version: 1
 title: A crash
 cluster: { nodes: 3, profile: etcd, options: { heartbeatMs: 40 } }
-workload: { clients: 1 }
+workload: { clients: 1, pause: 2ms to 12ms }
 steps:
   - { after: 200ms, kill: leader }
   - { wait: leader elected }

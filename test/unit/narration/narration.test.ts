@@ -141,7 +141,7 @@ describe('the sentence above the cluster', () => {
       { restart: 'killed' },
       { after: '500ms', end: 'run' },
     ];
-    await expectSentences({ cluster, workload: { clients: 1 }, steps }, [
+    await expectSentences({ cluster, workload: { clients: 1, pause: '2ms to 12ms' }, steps }, [
       /^(n\d) restarted\. \1 caught up from a snapshot\./,
     ]);
   });

@@ -160,7 +160,7 @@ function asLive(ask: TraceQueryFunction, asked: string[]): TraceQueryFunction {
 
 const losePowerAfter = (operations: number) => ({
   cluster: { nodes: 3 },
-  workload: { clients: 32 },
+  workload: { clients: 32, pause: '2ms to 12ms' },
   steps: [
     { lyingDisk: 'all' },
     { wait: { operations } },
@@ -226,7 +226,7 @@ describe('a run under a workload', () => {
   it('is not counted again at each refresh while it is live', async () => {
     const scenario = {
       cluster: { nodes: 3 },
-      workload: { clients: 16 },
+      workload: { clients: 16, pause: '2ms to 12ms' },
       steps: [{ after: '1s', end: 'run' }],
     };
     const asked: string[] = [];

@@ -26,7 +26,7 @@ const text = (steps: string) => `format: quorum-lab/scenario
 version: 1
 title: A leader dies
 cluster: { nodes: 3, profile: raft-paper }
-workload: { clients: 1 }
+workload: { clients: 1, pause: 2ms to 12ms }
 steps:
 ${steps}  - end: run
 `;

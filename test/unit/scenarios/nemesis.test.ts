@@ -145,7 +145,7 @@ describe('a nemesis', () => {
   it('gives a voter that lost its disk a new one, and makes it a voter again', async () => {
     const scenario = parseScenario(
       'disks.yaml',
-      `{ format: quorum-lab/scenario, version: 1, title: Disks, cluster: { nodes: 5, profile: raft-paper }, workload: { clients: 1 },
+      `{ format: quorum-lab/scenario, version: 1, title: Disks, cluster: { nodes: 5, profile: raft-paper }, workload: { clients: 1, pause: 2ms to 12ms },
       steps: [{ nemesis: { for: 3s, weights: { lost-disk: 1 }, stable: healed } }, { end: run }], expect: [{ leader: any }] }`,
     );
     const events: TraceEvent[] = [];

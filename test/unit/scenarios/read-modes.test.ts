@@ -13,7 +13,7 @@ const CUT_OFF = [
 ];
 
 function createWorkload(read: string): object {
-  return { clients: 2, readRatio: 0.5, keys: 2, read };
+  return { clients: 2, pause: '2ms to 12ms', readRatio: 0.5, keys: 2, read };
 }
 
 function parse(fields: object): Scenario {

@@ -63,10 +63,10 @@ describe('conditions', () => {
     (await simulateSteps(...steps, `wait: ${condition}, within: 1s`)).failure === null;
 
   it('do not count reads as writes', async () => {
-    const reads = 'workload: { clients: 1, readRatio: 1 }';
+    const reads = 'workload: { clients: 1, pause: 2ms to 12ms, readRatio: 1 }';
     expect(await holds('3 operations acknowledged', reads)).toBe(true);
     expect(await holds('1 write acknowledged', reads)).toBe(false);
-    expect(await holds('3 writes acknowledged', 'workload: { clients: 1 }')).toBe(true);
+    expect(await holds('3 writes acknowledged', 'workload: { clients: 1, pause: 2ms to 12ms }')).toBe(true);
   });
 
   it('count elections and compare terms', async () => {

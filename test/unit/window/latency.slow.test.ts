@@ -23,7 +23,7 @@ async function simulate(seed: number): Promise<string> {
 version: 1
 title: Random delays
 cluster: { nodes: 3, profile: raft-paper }
-workload: { clients: 4 }
+workload: { clients: 4, pause: 2ms to 12ms }
 steps:
   - delay: { on: all, by: { uniform: { min: 1ms, max: ${seed * 7}ms } } }
   - wait: 120 operations acknowledged

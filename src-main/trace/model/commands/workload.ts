@@ -1,6 +1,7 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../../../text/limit-errors.ts';
+import { DURATION_MS_MAX } from '../../../text/parse-duration.ts';
 import { CLIENTS_MAX } from '../load/clients-max.ts';
 
 // Disable zod's JIT before any schema is created. Otherwise zod tests whether `eval` is available, which
@@ -31,10 +32,14 @@ export const WORKLOAD_FIELDS = {
   sendTo: z.enum(['any', 'leader'], 'sendTo must be any or leader'),
 };
 
+const pauseBoundMs = z.number().min(0).max(DURATION_MS_MAX);
+
 /** The schema of a workload as it is requested and recorded, without defaults. */
 export const workloadRequestSchema = z.strictObject({
   clients: WORKLOAD_FIELDS.clients,
   perSecond: WORKLOAD_FIELDS.perSecond.optional(),
+  /** The range of a client's random think time before each operation, if there is no rate. */
+  pauseMs: z.strictObject({ min: pauseBoundMs, max: pauseBoundMs }).optional(),
   keys: WORKLOAD_FIELDS.keys.optional(),
   valueBytes: WORKLOAD_FIELDS.valueBytes.optional(),
   readRatio: WORKLOAD_FIELDS.readRatio.optional(),

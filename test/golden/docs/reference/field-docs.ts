@@ -29,9 +29,11 @@ export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], stri
 
 export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], string>> = {
   clients:
-    'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation). By default there are none, unless `perSecond` is set',
+    'the number of clients; each sends its next request as soon as it gets a reply. By default there are none, unless `perSecond` is set',
   perSecond:
     'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md)). Without `clients`, it starts [enough clients for the planned delays](measures.md#the-two-parts-of-a-latency), unless a step starts a number of `clients` later',
+  pause:
+    'a client’s think time before each request, in place of `perSecond`: a duration, or a range to pick from at random, such as `2ms to 12ms`. It is not part of the latency',
   keys: 'the number of distinct keys',
   valueBytes: 'the size of each value in bytes',
   readRatio: 'the fraction of operations that are reads, from 0 to 1',

@@ -29,9 +29,9 @@ async function runSweep({
 describe('an experiment', () => {
   it('measures the same window after a fault of size zero', async () => {
     const steps =
-      '{ workload: { clients: 1 } }, { pause: all, for: 2s }, { after: 2500ms, delay: { on: all, by: <x> } }';
+      '{ workload: { clients: 1, pause: 2ms to 12ms } }, { pause: all, for: 2s }, { after: 2500ms, delay: { on: all, by: <x> } }';
     expect(await runSweep({ measures: 'throughput', values: '0, 1ms', steps })).toMatch(
-      /^In the simulation, the median write throughput was [\d.]+ per second with x = 0, .* high(er)? /,
+      /^The median write throughput was [\d.]+ per second with x = 0, .* high(er)? /,
     );
   });
 
@@ -118,7 +118,7 @@ describe('an experiment', () => {
 
   it('begins with lost writes, even if they are not its first measure', async () => {
     const steps =
-      '{ lyingDisk: all }, { workload: { clients: <x> } }, { after: 50ms, powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }';
+      '{ lyingDisk: all }, { workload: { clients: <x>, pause: 2ms to 12ms } }, { after: 50ms, powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }';
     expect(await runSweep({ measures: 'unavailable, lostWrites', values: '1', steps, trials: 2 })).toMatch(
       /^Acknowledged writes were lost in 2 of 2 trials/,
     );

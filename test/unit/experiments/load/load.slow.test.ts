@@ -152,7 +152,11 @@ it('gives writeLatency the value of commitLatency, and measures reads', async ()
   const { text, rows } = await runExperiment({
     scenario: {
       cluster: { ...inZones('60ms'), options: { reads: '<reads>' } },
-      steps: [{ transfer: 'n1' }, { after: '1s', workload: { clients: 1, readRatio: '<ratio>' } }, end('3s')],
+      steps: [
+        { transfer: 'n1' },
+        { after: '1s', workload: { clients: 1, pause: '2ms to 12ms', readRatio: '<ratio>' } },
+        end('3s'),
+      ],
     },
     grid: { reads: ['read-index', 'lease'], ratio: [0.5, 1] },
     measures: ['writeLatency', 'commitLatency', 'readLatency'],
@@ -165,7 +169,7 @@ it('gives writeLatency the value of commitLatency, and measures reads', async ()
 });
 
 it('refuses a read latency if no row has reads', () => {
-  const scenario = { cluster, workload: { clients: 1 }, steps: [end('1s')] };
+  const scenario = { cluster, workload: { clients: 1, pause: '2ms to 12ms' }, steps: [end('1s')] };
   expect(() => parseExperiment('a.yaml', toExperiment({ scenario, measures: ['readLatency'] }))).toThrow(
     'the workload has no reads',
   );
@@ -261,11 +265,14 @@ describe('a trial and the Latency view of its trace', () => {
 
   const late = (step) => [{ after: '2s', ...step }, end('4s')];
   it.each([
-    ['a closed loop', { cluster, workload: { clients: 4 }, steps: [end('1s')] }],
-    ['a closed loop with a late delay', { cluster, workload: { clients: 2 }, steps: late(delay('30ms')) }],
+    ['a closed loop', { cluster, workload: { clients: 4, pause: '2ms to 12ms' }, steps: [end('1s')] }],
+    [
+      'a closed loop with a late delay',
+      { cluster, workload: { clients: 2, pause: '2ms to 12ms' }, steps: late(delay('30ms')) },
+    ],
     [
       'a closed loop without a quorum',
-      { cluster, workload: { clients: 2 }, steps: late({ kill: 'followers' }) },
+      { cluster, workload: { clients: 2, pause: '2ms to 12ms' }, steps: late({ kill: 'followers' }) },
     ],
     ['a sustained rate', { cluster, workload: { perSecond: 100 }, steps: [delay('100ms'), end('3s')] }],
     ['a sustained rate with reads', farAway('80ms', { readRatio: 0.5 })],

@@ -52,7 +52,7 @@ const crash = (cluster, ...steps) => ({
 describe('a simulated answer', () => {
   it('claims nothing about the size of values, in the terminal or in a figure', async () => {
     const figure = path.join(folder, 'bytes.svg');
-    const scenario = writeFor('100ms', { clients: 2, valueBytes: '<size>' });
+    const scenario = writeFor('100ms', { clients: 2, pause: '2ms to 12ms', valueBytes: '<size>' });
     const fields = { scenario, grid: { size: [16, 65_536] }, measures: ['commitLatency'] };
     const { conclusion, hints } = await answer(fields, '--figure', figure);
     expect(conclusion[0]).toMatch(/^The simulation leaves out the cost of bytes, so it cannot tell/);
@@ -61,7 +61,7 @@ describe('a simulated answer', () => {
   });
 
   it('blames the model for a throughput that ignores the size of the cluster', async () => {
-    const scenario = writeFor('300ms', { clients: 8 }, '<nodes>');
+    const scenario = writeFor('100ms', { clients: 8 }, '<nodes>');
     const { conclusion, limits } = await answer({
       scenario,
       grid: { nodes: [3, 5, 9] },
@@ -70,7 +70,7 @@ describe('a simulated answer', () => {
     expect(conclusion[0]).toMatch(
       /^The simulation shows (little|no clear) effect of nodes .*, but it leaves out CPU time\.$/,
     );
-    expect(limits).toEqual(['cpu-time', 'client-pause']);
+    expect(limits).toEqual(['cpu-time']);
   });
 
   it('says that a real etcd leader transfers its leadership before it stops', async () => {

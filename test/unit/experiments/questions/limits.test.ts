@@ -40,7 +40,6 @@ it.each([
   ['messagesPerCommand', 'cluster: { nodes: X }, workload: { clients: X }', [3, 5], []],
   ['writeLatency', 'workload: { clients: 4, valueBytes: X }', [16, 1_024], ['bytes']],
   ['bytesPerCommand', 'workload: { clients: 4, valueBytes: X }', [16, 65_536], []],
-  ['throughput', `workload: { clients: X }, steps: [${DELAY}]`, [32], ['client-pause']],
   ['throughput', `workload: { clients: X }, steps: [${DELAY}]`, [256], []],
   ['writeLatency', `${ETCD}, ${RATE}, ${SLOW_FOLLOWER}`, [0, '200ms'], ['leader-clients']],
   [

@@ -89,7 +89,7 @@ it('plants the bug of each row, and no bug for none', async () => {
   const scenario = {
     cluster: { nodes: 3 },
     bug: '<bug>',
-    workload: { clients: 2 },
+    workload: { clients: 2, pause: '2ms to 12ms' },
     steps: [{ after: '100ms', end: 'run' }],
   };
   const create = (...bug: string[]): Experiment =>

@@ -14,7 +14,7 @@ title: A test
 `;
 const crash = `scenario:
   cluster: { nodes: <nodes>, profile: raft-paper }
-  workload: { clients: 2 }
+  workload: { clients: 2, pause: 2ms to 12ms }
   steps: [{ kill: leader }, { wait: leader elected }, { end: run }]
 `;
 const parse = (...lines: string[]) => parseExperiment('a.yaml', head + lines.join('\n'));

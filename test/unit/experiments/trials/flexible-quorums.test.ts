@@ -14,7 +14,7 @@ version: 1
 title: A leader that needs one follower
 scenario:
   cluster: { nodes: 4, protocol: paxos, profile: raft-paper, options: { quorums: { prepare: 3, accept: 2 } } }
-  workload: { clients: 2 }
+  workload: { clients: 2, pause: 2ms to 12ms }
   steps:
     - { after: 1s, kill: follower }
     - { kill: follower }

@@ -22,7 +22,7 @@ version: 1
 title: Every measure
 scenario:
   cluster: { nodes: 5, profile: raft-paper, options: <timers> }
-  workload: { clients: 3 }
+  workload: { clients: 3, pause: 2ms to 12ms }
   steps:
     - { delay: { on: all, by: <delay>, messages: RequestVote } }
     - { after: 50ms to 150ms, kill: leader }

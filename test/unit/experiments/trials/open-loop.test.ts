@@ -35,7 +35,7 @@ describe('a simulated workload', () => {
       `  ${cluster}`,
       '  workload: <load>',
       '  steps: [{ after: 100ms, pause: leader, for: 200ms }, { after: 1500ms, end: run }]',
-      'grid: { load: { closed: { clients: 4 }, open: { clients: 4, perSecond: 400 } } }',
+      'grid: { load: { closed: { clients: 4, pause: 2ms to 12ms }, open: { clients: 4, perSecond: 400 } } }',
       'measures: [commitLatency, commitLatencyP99, throughput]',
     );
     const readings = [];
@@ -74,7 +74,7 @@ describe('a simulated workload', () => {
       `  ${cluster}`,
       '  workload: { keys: 7, readRatio: 0.1 }',
       '  steps:',
-      '    - workload: { clients: 4 }',
+      '    - workload: { clients: 4, pause: 10ms }',
       '    - { after: 200ms, workload: { clients: 4, perSecond: 100, valueBytes: 64 } }',
       '    - { after: 1s, workload: { clients: 2 } }',
       '    - { after: 200ms, workload: { clients: 0 } }',
@@ -104,7 +104,7 @@ describe('a simulated workload', () => {
     database.close();
     const own = { kind: 'workload', keys: 7, valueBytes: 128, readRatio: 0.1 };
     expect(asked.map((command) => JSON.parse(command) as object)).toEqual([
-      { ...own, clients: 4 },
+      { ...own, clients: 4, pauseMs: { min: 10, max: 10 } },
       { ...own, clients: 4, perSecond: 100, valueBytes: 64 },
       { ...own, clients: 2 },
       { kind: 'workload', clients: 0 },

@@ -20,7 +20,7 @@ version: 1
 title: Crashes
 scenario:
   cluster: { nodes: <nodes>, profile: raft-paper }
-  workload: { clients: 2 }
+  workload: { clients: 2, pause: 2ms to 12ms }
   steps: [{ after: 100ms to 200ms, kill: leader }, { wait: leader elected }, { after: 100ms, end: run }]
 grid: { nodes: [3, 5] }
 trials: 20

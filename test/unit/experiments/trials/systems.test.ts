@@ -40,7 +40,7 @@ version: 1
 title: Crashes
 scenario:
   cluster: { ${cluster} }
-  workload: { clients: 2 }
+  workload: { clients: 2, pause: 2ms to 12ms }
   steps: [{ ${step} }, { wait: leader elected }, { end: run }]
 grid: { x: ${grid} }
 trials: 2

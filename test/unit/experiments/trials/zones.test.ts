@@ -72,7 +72,11 @@ describe('write latency with zones', () => {
         profile: 'etcd',
         zones: { nodes: { a: ['n1'], b: distant }, roundTrips: { a: { b: '40ms' } }, clients: 'a' },
       },
-      steps: [...steps, { after: '1s', workload: { clients: 1 } }, { after: '1s', end: 'run' }],
+      steps: [
+        ...steps,
+        { after: '1s', workload: { clients: 1, pause: '2ms to 12ms' } },
+        { after: '1s', end: 'run' },
+      ],
     });
 
   it('grows by a delay fault, and returns to that of the zones when the fault is healed', async () => {

@@ -66,7 +66,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   [
     'a rate without clients',
-    shipped.replace('clients: 8', 'perSecond: 800\n  clients: 0'),
+    shipped.replace(/clients: 8\n.*/, 'perSecond: 800\n  clients: 0'),
     /bad\.yaml:\d+:14: perSecond requires at least one client, .* \(in workload\.perSecond/,
   ],
   ['invalid YAML', 'a: [1\n', /bad\.yaml:1:4: this \[ is not closed/],
@@ -115,7 +115,7 @@ it.each(scenarios)('rejects a scenario with %s', (_what, text, sentence) => {
 });
 
 it('accepts a rate without clients if a later step adds them, even inside a block', () => {
-  const idle = shipped.replace('clients: 8', 'perSecond: 800');
+  const idle = shipped.replace(/clients: 8\n.*/, 'perSecond: 800');
   const step = 'repeat: { times: 1, steps: [{ workload: { clients: 8 } }] }';
   expect(parseScenario('good.yaml', idle.replace('steps:\n', `steps:\n  - ${step}\n`)).steps).toHaveLength(
     parseScenario('shipped.yaml', shipped).steps.length + 1,
