@@ -22,10 +22,10 @@ SELECT sender, receiver, reason, count(*) AS messages, printf('%.3f', min(sent_n
 FROM message WHERE fate IN ('dropped', 'lost') AND sent_ns IS NOT NULL
 GROUP BY sender, receiver, reason ORDER BY messages DESC LIMIT 20;
 
--- The slowest operations:
+-- The slowest operations, from when they were due:
 SELECT id, call, op_key, outcome, attempts, node, printf('%.3f', invoked_ns / 1e9) AS invoked_s,
-  round((completed_ns - invoked_ns) / 1e6, 1) AS took_ms, error
-FROM operation WHERE completed_ns IS NOT NULL ORDER BY completed_ns - invoked_ns DESC LIMIT 20;
+  round((completed_ns - due_ns) / 1e6, 1) AS took_ms, error
+FROM operation WHERE completed_ns IS NOT NULL ORDER BY completed_ns - due_ns DESC LIMIT 20;
 
 -- Operations per second:
 WITH RECURSIVE counts AS (SELECT * FROM operation_density WHERE slot_ns = 1000000000),

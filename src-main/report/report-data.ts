@@ -74,8 +74,10 @@ export interface ReportData<Picture = unknown> extends ReportOptions {
   readonly verdict: RunVerdict | null;
   /** The findings in time order. Empty if the Checks section was not requested. */
   readonly findings: readonly ReportFinding<Picture>[];
-  /** The run's client operations, aggregated into time buckets for the latency chart. */
+  /** The run's client operations, aggregated into time buckets for the throughput chart. */
   readonly buckets: readonly OperationBucket[];
+  /** The same for the latency chart: the writes or, in a run without any, the reads. */
+  readonly latency: { readonly kind: 'write' | 'read'; readonly buckets: readonly OperationBucket[] };
 }
 
 const CLOSE_UPS_MAX = 20;
@@ -111,6 +113,10 @@ export async function gatherReportData<Picture>(
     filter: { kinds: ['process-exited' as const] },
   };
   const buckets = computeAlignedTimeBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN));
+  const loadBuckets = async (writesOnly: boolean): Promise<OperationBucket[]> =>
+    sections.has('latency') ? (await ask('operationBuckets', { ...buckets, writesOnly })).buckets : [];
+  const { hasReads, hasWrites } = await ask('operationKinds', {});
+  const allBuckets = await loadBuckets(false);
   const run = await loadRunRows(ask);
   const failovers = await markTransfers(
     ask,
@@ -135,7 +141,11 @@ export async function gatherReportData<Picture>(
     checked,
     verdict,
     findings: sections.has('findings') ? await gatherReportFindings(context, info, verdict) : [],
-    buckets: sections.has('latency') ? (await ask('operationBuckets', buckets)).buckets : [],
+    buckets: allBuckets,
+    latency: {
+      kind: hasReads && !hasWrites ? 'read' : 'write',
+      buckets: hasReads && hasWrites ? await loadBuckets(true) : allBuckets,
+    },
   };
 }
 

@@ -54,7 +54,7 @@ function generateRun(seed: number, isPlanted: boolean): object {
 
 function queryMedianMs(file: string, { fromNs, toNs }: TimeInterval): number {
   const writes = `FROM operation WHERE call <> 'get' AND outcome = 'ok' AND invoked_ns >= ${fromNs} AND invoked_ns < ${toNs}`;
-  const text = `SELECT (completed_ns - invoked_ns) / 1e6 ${writes} ORDER BY 1 LIMIT 1 OFFSET (SELECT (count(*) - 1) / 2 ${writes})`;
+  const text = `SELECT (completed_ns - due_ns) / 1e6 ${writes} ORDER BY 1 LIMIT 1 OFFSET (SELECT (count(*) - 1) / 2 ${writes})`;
   const database = new Database(file, { readonly: true });
   try {
     return Number(database.prepare(text).pluck().get());

@@ -60,7 +60,7 @@ const operationBuckets: SlotQuery<QueryResult<'operationBuckets'>> = {
   ],
   sql: `SELECT (SELECT count(*) FROM operation WHERE ${within('invoked_ns')}), count(*) FILTER (WHERE outcome = 'ok'),
       count(*) FILTER (WHERE outcome = 'fail'), count(*) FILTER (WHERE outcome = 'unknown'),
-      coalesce(max(completed_ns - invoked_ns) FILTER (WHERE outcome = 'ok'), 0) / 1e6
+      coalesce(max(completed_ns - due_ns) FILTER (WHERE outcome = 'ok'), 0) / 1e6
     FROM operation WHERE ${within('completed_ns')}`,
 };
 

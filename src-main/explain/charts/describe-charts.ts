@@ -6,7 +6,7 @@ import { isInstantFault } from '../drawing/spans.ts';
 import { chooseTicks } from '../drawing/ticks.ts';
 import type { DesignTokens } from '../drawing/tokens.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
-import { formatCount } from '../wording/format.ts';
+import { capitalize, formatCount } from '../wording/format.ts';
 import type { ChartDescription, ChartSeries, TimeChartDescription } from './chart-description.ts';
 import {
   cdfToHistogramBins,
@@ -117,7 +117,7 @@ function toBinPoints(curve: CdfCurve, edges: readonly number[]): FigurePoint[] {
 const toPoints = (points: readonly TimeSeriesPoint[]) => points.map(({ x, y }) => ({ x, y: y ?? NaN }));
 
 export function describeLatencyChart(
-  caption: FigureCaption,
+  caption: FigureCaption & { readonly kind: 'write' | 'read' },
   { p50, p99 }: OperationSeries,
   annotations: ChartAnnotations,
   { curve }: DesignTokens,
@@ -129,7 +129,8 @@ export function describeLatencyChart(
     points: toPoints(points),
     measuredPoints: toPoints(points.filter(({ isExtension }) => !isExtension)),
   }));
-  return { ...describeTimeChart(caption, 'Latency (ms)', series, annotations), allowsLogScale: true };
+  const yLabel = `${capitalize(caption.kind)} latency (ms)`;
+  return { ...describeTimeChart(caption, yLabel, series, annotations), allowsLogScale: true };
 }
 
 export function describeThroughputChart(

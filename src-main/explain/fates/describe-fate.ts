@@ -102,6 +102,6 @@ function formatNodes(nodes: readonly NodeId[]): string {
   return nodes.length > NAMED_NODES_MAX ? pluralize(nodes.length, 'node') : formatList(nodes);
 }
 
-function formatWait({ invokedNs, completedNs }: WriteFate): string {
-  return formatDuration((completedNs ?? invokedNs) - invokedNs);
+function formatWait({ dueNs, completedNs }: WriteFate): string {
+  return formatDuration((completedNs ?? dueNs) - dueNs);
 }

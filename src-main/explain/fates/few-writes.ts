@@ -53,8 +53,8 @@ export function describeFewWrites(
 }
 
 function describeReplies(writes: readonly WriteFate[]): string {
-  const tookNs = writes.flatMap(({ outcome, invokedNs, completedNs }) =>
-    outcome === 'ok' && completedNs !== null ? completedNs - invokedNs : [],
+  const tookNs = writes.flatMap(({ outcome, dueNs, completedNs }) =>
+    outcome === 'ok' && completedNs !== null ? completedNs - dueNs : [],
   );
   if (tookNs.length === 0) return 'No write was acknowledged.';
   const slowest = formatDuration(Math.max(...tookNs));

@@ -23,11 +23,13 @@ import {
   describeEffectInRow,
   describeSlowdown,
   formatSlowdownTitle,
+  getTypicalAnswerMs,
   sortLargestFirst,
 } from './describe-slowdowns.ts';
 import { addBaselines, type ComparedPeriod } from './add-baselines.ts';
 import { findSlowdowns } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
+import { measureMedians } from './measure-slowdown.ts';
 import { summarizeCauses } from '../summary/cause-sentences.ts';
 import { isOnlyInjected } from '../summary/incident.ts';
 import { listClaimedOutages } from '../summary/leaderless-time.ts';
@@ -180,11 +182,11 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
   const worse = compared.find(({ result }) => result !== 'same' && result !== 'few-writes');
   if (worse) {
     const { stats, baseline } = worse;
-    const medians = { beforeMs: baseline.getMs(0.5), duringMs: stats.getMs(0.5) };
+    const medians = measureMedians(stats, baseline);
     return {
       kind: 'unknown',
       reason: 'inconclusive',
-      ...(hasHigherMedian(stats, baseline, 0) && { medians }),
+      ...(hasHigherMedian(stats, baseline, 0) && medians.duringMs > medians.beforeMs && { medians }),
     };
   }
   const isAloneOnly = slowdowns.some((slowdown) => overlaps(slowdown, fault));
@@ -210,7 +212,7 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
 /** Leaves out the writes that queued behind those of a slowdown. */
 function omitAftermath(period: ComparedPeriod, slowdowns: readonly Slowdown[]): ComparedPeriod {
   const last = slowdowns.findLast(({ toNs }) => toNs <= period.fromNs);
-  const calmNs = last ? last.toNs + 2 * (last.duringMs ?? 0) * 1e6 : 0;
+  const calmNs = last ? last.toNs + 2 * getTypicalAnswerMs(last) * 1e6 : 0;
   return { ...period, writes: period.writes.filter(({ atNs }) => atNs >= calmNs) };
 }
 

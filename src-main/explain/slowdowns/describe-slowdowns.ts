@@ -61,9 +61,14 @@ export function sortLargestFirst<T extends Slowdown>(slowdowns: readonly T[]): T
   return slowdowns.toSorted((a, b) => weigh(b) - weigh(a));
 }
 
-/** True if a typical write took half a second or more. A load that is not sustained is then only a symptom. */
-export function isSevere({ duringMs }: Slowdown): boolean {
-  return (duringMs ?? 0) >= SEVERE_MS;
+/** Returns the time of the cluster's answer to a typical write, or an upper bound if only some writes were slow. */
+export function getTypicalAnswerMs({ duringMs, answerMs = Infinity }: Slowdown): number {
+  return Math.min(duringMs ?? 0, answerMs);
+}
+
+/** True if a typical answer took half a second or more. A load that is not sustained is then only a symptom. */
+export function isSevere(slowdown: Slowdown): boolean {
+  return getTypicalAnswerMs(slowdown) >= SEVERE_MS;
 }
 
 export function formatSlowdownTitle(slowdown: Slowdown): string {
@@ -109,7 +114,7 @@ function formatSlowWrites({ tail, through, blockedClients: clients }: Slowdown):
 
 /** Returns `12% ` or `28 times `, and nothing if the writes took no measurable time before. */
 function formatFactor(factor: number): string {
-  if (!Number.isFinite(factor)) return '';
+  if (!Number.isFinite(factor) || factor <= 1) return '';
   return factor < 1.5 ? `${Math.round(100 * (factor - 1))}% ` : `${formatRounded(factor)} times `;
 }
 
@@ -119,26 +124,31 @@ function formatRateChange({ beforePerSecond, duringPerSecond }: Slowdown): strin
 
 /** Returns the clause that compares the slowdown with the usual writes, and names its faults. */
 export function formatSlowdownComparison(slowdown: Slowdown, run: RunRows): string {
-  const { kind, tail, beforeMs, duringMs, queuedMs } = slowdown;
-  const subjects = queuedMs
-    ? {
-        typical: 'The cluster answered a typical write in',
-        tail: 'The cluster answered the slow writes in about',
-      }
-    : { typical: 'A typical write took', tail: 'The slow writes took about' };
-  const latency = `${tail ? subjects.tail : subjects.typical} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
+  const { kind, tail, beforeMs, duringMs } = slowdown;
+  const latency = `${tail ? 'The slow writes took about' : 'A typical write took'} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
   return `${kind === 'throughput' ? formatRateChange(slowdown) : latency}${formatCircumstances(slowdown, run)}`;
 }
 
 /** Returns the sentences without which the comparison would understate the harm, or overstate what is known. */
-export function listSlowdownCaveats({ queuedMs, unacknowledgedShare, suspects }: Slowdown): string[] {
+export function listSlowdownCaveats(slowdown: Slowdown): string[] {
+  const { unacknowledgedShare, suspects } = slowdown;
   return [
-    queuedMs !== undefined &&
-      `The load was not sustained, and writes waited up to ${formatMs(queuedMs)} for a free client.`,
+    describeQueue(slowdown),
     unacknowledgedShare > 0 && `${formatShare(unacknowledgedShare)} of the writes failed or got no answer.`,
     suspects.length > 0 &&
       `The timing does not show ${suspects.length > 1 ? 'which of these faults' : 'whether that fault'} mattered.`,
   ].filter((sentence) => sentence !== false);
+}
+
+/** Divides the latency into the cluster's answer and the wait for a free client, if that wait matters. */
+function describeQueue({ kind, queuedMs, answerMs }: Slowdown): string | false {
+  if (answerMs === undefined || kind === 'throughput')
+    return (
+      queuedMs !== undefined &&
+      `The load was not sustained, and writes waited up to ${formatMs(queuedMs)} for a free client.`
+    );
+  const subject = queuedMs === undefined ? 'The' : 'The load was not sustained: the';
+  return `${subject} cluster's answer took ${formatMs(answerMs)}, and the rest was the wait for a free client.`;
 }
 
 /** @param where The sentence about where the writes waited, if that is known. */

@@ -6,6 +6,7 @@ import { isActiveAt, type RunRows } from '../summary/find-incidents.ts';
 
 export interface Write {
   readonly atNs: number;
+  /** The time of the cluster's answer, by which writes are compared. */
   readonly ns: number;
   /** How long it waited for a free client before `atNs`. */
   readonly queuedNs: number;

@@ -23,15 +23,13 @@ export interface WritesAnswer {
   readonly slowdown: TimeInterval | null;
   /** The slowdowns in which only some writes were slow, each with the quantile of a typical slow write. */
   readonly tails: readonly { readonly fromNs: number; readonly quantile: number }[];
-  /** True if the wait for a free client is a material part of the latency, which the charts leave out. */
-  readonly hasQueue: boolean;
   /** The write whose two parts the sentence gives, if it gives those of the whole run. */
   readonly typicalWrite: OperationId | null;
   /** Set if the writes are so few that they are listed instead of drawn. */
   readonly fates?: WriteFates;
 }
 
-const NO_LATENCY = { slowdown: null, tails: [], hasQueue: false, typicalWrite: null } as const;
+const NO_LATENCY = { slowdown: null, tails: [], typicalWrite: null } as const;
 
 /** @param known The incidents of the run, if they are already loaded. */
 export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncidents): Promise<WritesAnswer> {
@@ -51,7 +49,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
   }
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
   const latency = await ask('writeLatency', {});
-  const { whole, sinceLastFault, backlog } = latency;
+  const { whole, backlog } = latency;
   const { title, text } = largest ?? describeAllWrites(whole);
   const shownNs = largest
     ? (largest.tail ? largest.beforeMs : (largest.duringMs ?? 0)) * 1e6
@@ -76,9 +74,6 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       const share = tail?.share ?? (faults.length > 1 ? (durationMs * 1e6) / (toNs - fromNs) : 1);
       return share < 0.99 ? { fromNs, quantile: 1 - share / 2 } : [];
     }),
-    hasQueue: [whole.p50, whole.p99, sinceLastFault?.p50 ?? null, sinceLastFault?.p99 ?? null].some(
-      hasMaterialQueue,
-    ),
     typicalWrite: (largest === undefined && hasMaterialQueue(whole.p50) && whole.p50?.operation?.id) || null,
   };
 }

@@ -25,26 +25,59 @@ export function measureSlowdown(
   const periods = kind === 'typical' ? trimNormalEnds(whole, baseline) : members;
   const stats = periods === members ? whole : measureWrites(periods);
   const queuedMs = findLongestQueueMs(periods);
+  const tail =
+    kind === 'tail' ? selectTail(stats, baseline, seedKind === 'tail' ? 'tail' : 'typical') : undefined;
+  const { beforeMs, duringMs } = measureMedians(stats, baseline);
+  const [shownMs, answerMs] = tail
+    ? [getMedianLatencyMs(tail.writes), getMedianMs(tail.writes)]
+    : [duringMs, stats.getMs(0.5)];
   return {
     kind,
     ...getSpan(periods),
     durationMs: getTotalDurationNs(periods) / 1e6,
     baseline: getSpan(baseline.periods),
-    beforeMs: baseline.getMs(0.5),
-    duringMs: stats.perSecond > 0 ? stats.getMs(0.5) : null,
+    beforeMs,
+    duringMs: stats.perSecond > 0 ? duringMs : null,
     beforePerSecond: baseline.perSecond,
     duringPerSecond: stats.perSecond,
     unacknowledgedShare: stats.unacknowledgedShare,
-    ...(kind === 'tail' && measureTail(stats, baseline, seedKind === 'tail' ? 'tail' : 'typical')),
+    ...(tail && { tail: { share: tail.share, ms: shownMs }, ...tail.whose }),
     ...(isQueueMaterial(queuedMs, queuedMs + stats.getMs(0.5)) && { queuedMs }),
+    ...(isQueueMaterial(shownMs - answerMs, shownMs) && { answerMs }),
   };
 }
 
-function measureTail(
+/** Returns the median latencies of the acknowledged writes of two times, from when they were due. */
+export function measureMedians(
+  during: WriteStats,
+  before: WriteStats,
+): { beforeMs: number; duringMs: number } {
+  const listAnswered = ({ periods }: WriteStats): Write[] =>
+    periods.flatMap(({ writes }) => writes).filter(({ isAnswered }) => isAnswered);
+  return {
+    beforeMs: getMedianLatencyMs(omitDrainingQueue(listAnswered(before))),
+    duringMs: getMedianLatencyMs(listAnswered(during)),
+  };
+}
+
+function getMedianLatencyMs(writes: readonly Write[]): number {
+  return getMedianMs(writes.map((write) => ({ ...write, ns: write.queuedNs + write.ns })));
+}
+
+/** A queue that an earlier outage or slowdown left behind is no part of the usual latency. */
+function omitDrainingQueue(writes: readonly Write[]): readonly Write[] {
+  const drainedAt = writes.findIndex(({ queuedNs }) => queuedNs === 0);
+  if (drainedAt >= 0) return writes.slice(drainedAt);
+  const isDraining = (writes.at(-1)?.queuedNs ?? 0) < (writes[0]?.queuedNs ?? 0);
+  return isDraining ? writes.map((write) => ({ ...write, queuedNs: 0 })) : writes;
+}
+
+/** Returns the slow writes, their fraction of all writes, and the member or clients that they belong to. */
+function selectTail(
   stats: WriteStats,
   baseline: Baseline,
   limit: keyof Baseline['slowMs'],
-): Pick<Slowdown, 'tail' | 'through' | 'blockedClients'> {
+): { writes: readonly Write[]; share: number; whose: Pick<Slowdown, 'through' | 'blockedClients'> } {
   const sampled = selectSlow(stats, baseline.slowMs[limit]);
   const blocked = listBlockedWrites(stats, baseline);
   // A sample can miss the few writes of blocked clients.
@@ -55,9 +88,12 @@ function measureTail(
   const clients = { count: countClients(blocked), of: countClients([...stats.own, ...blocked]) };
   const through = findSlowMember(slow, stats, baseline.slowMs[limit]);
   return {
-    tail: { share: isMissed ? blocked.length / answered : sampled.share, ms: getMedianMs(slow) },
-    ...(through !== undefined && { through }),
-    ...(clients.count > 0 && clients.count < clients.of && { blockedClients: clients }),
+    writes: slow,
+    share: isMissed ? blocked.length / answered : sampled.share,
+    whose: {
+      ...(through !== undefined && { through }),
+      ...(clients.count > 0 && clients.count < clients.of && { blockedClients: clients }),
+    },
   };
 }
 

@@ -98,18 +98,24 @@ function selectLargest<T extends Slowdown>(slowdowns: readonly T[], { info }: Ru
 }
 
 async function loadPart(ask: TraceQueryFunction, slowdown: Slowdown): Promise<SlowParts | null> {
-  const { fromNs, toNs, baseline, beforePerSecond, duringPerSecond, durationMs, duringMs, tail } = slowdown;
+  const { fromNs, toNs, baseline, beforePerSecond, duringPerSecond, durationMs, duringMs, tail, answerMs } =
+    slowdown;
   const sample = (duringPerSecond * durationMs) / 1e3 > WRITES_MAX ? SMALL_SAMPLE : SAMPLE;
   const { typical: fast } = await ask('latencyParts', {
     fromNs: Math.max(baseline.fromNs, Math.floor(baseline.toNs - (WRITES_MAX / beforePerSecond) * 1e9)),
     toNs: baseline.toNs,
     sample: SMALL_SAMPLE,
+    answerOnly: true,
   });
-  const slow = (await ask('latencyParts', { fromNs, toNs, sample }))[tail ? 'slowest' : 'typical'];
+  const slow = (await ask('latencyParts', { fromNs, toNs, sample, answerOnly: true }))[
+    tail ? 'slowest' : 'typical'
+  ];
   // A sample can miss the slow writes.
-  if (!fast || !slow || slow.meanNs / 1e6 < (tail?.ms ?? duringMs ?? 0) / 2) return null;
-  const found = explainIncrease(fast, slow, tail ? "slowest writes' added time" : undefined);
-  if (found === null) return splitIncrease(listIncreases(fast, slow));
+  if (!fast || !slow || slow.meanNs / 1e6 < (answerMs ?? tail?.ms ?? duringMs ?? 0) / 2) return null;
+  const hasQueue = answerMs !== undefined;
+  const added = hasQueue ? "time added to the cluster's answer" : tail && "slowest writes' added time";
+  const found = explainIncrease(fast, slow, added);
+  if (found === null) return splitIncrease(listIncreases(fast, slow), hasQueue ? 'The cluster' : 'It');
   // The sample can include writes that ran into an outage, which the slowdown does not count.
   if (found.part === 'no-leader') return null;
   const delayed = DELAYED_PARTS[found.part];
@@ -117,7 +123,7 @@ async function loadPart(ask: TraceQueryFunction, slowdown: Slowdown): Promise<Sl
 }
 
 /** Returns null unless links, disks and applying together explain most of the added time. */
-function splitIncrease(increases: readonly PartTime[]): SlowParts | null {
+function splitIncrease(increases: readonly PartTime[], subject: string): SlowParts | null {
   const totalNs = sumNs(increases);
   const notable = [...Map.groupBy(increases, ({ part }) => DELAYED_PARTS[part])]
     .flatMap(([delayed, parts]) => (delayed ? { delayed, ns: sumNs(parts) } : []))
@@ -128,6 +134,6 @@ function splitIncrease(increases: readonly PartTime[]): SlowParts | null {
   const waits = notable.map(({ delayed, ns }) => `${formatDuration(ns)} ${WAITS[delayed]}`);
   return {
     delayed: notable.map(({ delayed }) => delayed),
-    sentence: `It spent an extra ${formatList(waits)}.`,
+    sentence: `${subject} spent an extra ${formatList(waits)}.`,
   };
 }

@@ -1,9 +1,8 @@
 /** Lays out the path of one write as a waterfall. */
 import { formatDuration } from '../../api/index.ts';
 import type { OperationLifecycle, ParallelWork, WriteLeg, WritePart } from '../../api/index.ts';
-import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
-import { sumParts } from '../../trace/model/writes/sum-parts.ts';
+import { listQueueLegs, sumParts } from '../../trace/model/writes/sum-parts.ts';
 import { describeLeg } from './describe-leg.ts';
 import { findDominantPart } from './dominant-part.ts';
 
@@ -48,15 +47,8 @@ const MINOR_PARTS: readonly WritePart[] = [
 export function layOutWaterfall(story: OperationLifecycle): Waterfall | null {
   const { operation, meanwhile } = story;
   if (story.legs.length === 0) return null;
-  const fromNs = operation.invokedNs - getMaterialQueuedNs(story);
-  const queue: WriteLeg = {
-    step: 'queue',
-    part: 'client-queue',
-    node: null,
-    fromNs,
-    toNs: operation.invokedNs,
-  };
-  const legs = fromNs < queue.toNs ? [queue, ...story.legs] : story.legs;
+  const fromNs = operation.dueNs;
+  const legs = [...listQueueLegs(operation), ...story.legs];
   const totalNs = getTotalDurationNs(legs);
   // One unit and one precision for all rows let the reader add them.
   const digits = totalNs < 1e7 ? 2 : 1;
@@ -77,27 +69,28 @@ export function layOutWaterfall(story: OperationLifecycle): Waterfall | null {
   };
 }
 
-/** Returns how long an operation waited for a free client, or 0 if that is a negligible part of its latency. */
-export function getMaterialQueuedNs({
-  operation: { invokedNs, completedNs },
-  queuedNs,
-}: OperationLifecycle): number {
-  return isQueueMaterial(queuedNs, queuedNs + (completedNs ?? invokedNs) - invokedNs) ? queuedNs : 0;
-}
-
 function joinLegs(legs: readonly WriteLeg[], totalNs: number): Row[] {
-  const ending = legs.filter(({ step, part }) => part === 'apply' || step === 'reply');
+  // A sync or a forwarding node can interrupt applying, and only the legs after that end the write.
+  const ending = legs.slice(legs.findLastIndex(({ step, part }) => part !== 'apply' && step !== 'reply') + 1);
   const isEndingShort = getTotalDurationNs(ending) < totalNs * SHARED_ROW_SHARE;
+  const getLabel = (leg: WriteLeg, at: number): string => {
+    if (isEndingShort && ending.includes(leg)) return 'Apply and reply';
+    const isInterrupted =
+      leg.part === 'apply' &&
+      legs.slice(at + 1).some(({ part, node }) => part === 'apply' && node === leg.node);
+    return isInterrupted ? `Waiting for ${leg.node} to apply it` : describeLeg(leg);
+  };
   const rows = joinRows(
-    legs.map((leg): Row => {
-      const label = isEndingShort && ending.includes(leg) ? 'Apply and reply' : describeLeg(leg);
-      return { label, part: leg.part, fromNs: leg.fromNs, toNs: leg.toNs, isOnPath: true, isNeeded: true };
+    legs.map((leg, at): Row => {
+      const { part, fromNs, toNs } = leg;
+      return { label: getLabel(leg, at), part, fromNs, toNs, isOnPath: true, isNeeded: true };
     }),
   );
   return joinRows(
     rows,
     ({ part, fromNs, toNs }) =>
-      MINOR_PARTS.includes(part) && toNs - fromNs < Math.min(OWN_ROW_NS, totalNs * OWN_ROW_SHARE),
+      (MINOR_PARTS.includes(part) || (part === 'apply' && fromNs < (ending[0]?.fromNs ?? Infinity))) &&
+      toNs - fromNs < Math.min(OWN_ROW_NS, totalNs * OWN_ROW_SHARE),
   );
 }
 

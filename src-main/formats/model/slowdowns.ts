@@ -11,7 +11,7 @@ export interface Slowdown extends TimeInterval {
   readonly durationMs: number;
   /** The time that it is compared with. That is a later time if the run has no suitable earlier one. */
   readonly baseline: TimeInterval;
-  /** The median latencies of acknowledged writes. `duringMs` is null if there was none. */
+  /** The median latencies of acknowledged writes, from when they were due. `duringMs` is null if there was none. */
   readonly beforeMs: number;
   readonly duringMs: number | null;
   /** Acknowledged writes per second. */
@@ -25,8 +25,10 @@ export interface Slowdown extends TimeInterval {
   readonly through?: NodeId;
   /** For the kind `tail`, how many of the clients spent most of the time waiting for slow writes. */
   readonly blockedClients?: { readonly count: number; readonly of: number };
-  /** Set if the clients fell behind their rate: the longest wait for a free client. The latencies leave it out. */
+  /** Set if the clients fell behind their rate: the longest wait for a free client. */
   readonly queuedMs?: number;
+  /** Set if that wait is a material part of `duringMs`, or of `tail.ms`: the median time of the cluster's answer. */
+  readonly answerMs?: number;
   /** The ids of the faults with which it began or ended. Empty if the trace does not single any out. */
   readonly faults: readonly string[];
   /** If `faults` is empty, the ids of the faults that may have caused it. */

@@ -15,6 +15,7 @@ import {
   getVocabulary,
 } from '../../api/index.ts';
 import type { Coverage, ElectionRow, FaultRow, ProtocolVocabulary, RunMetricName } from '../../api/index.ts';
+import type { TimeChartDescription } from '../../explain/charts/chart-description.ts';
 import { describeLatencyChart, describeThroughputChart } from '../../explain/charts/describe-charts.ts';
 import { buildOperationSeries } from '../../explain/charts/operation-series.ts';
 import { formatRunTime, getDefaultTimeScale } from '../../explain/drawing/ruler.ts';
@@ -183,12 +184,18 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
 /** The width of a chart in points, before the style sheet enlarges it to the width of the page. */
 const CHART_WIDTH = 550;
 
-export function renderLatencySection({ buckets, elections, faults, info }: ReportData): Markup | false {
+export function renderLatencySection({
+  buckets,
+  latency,
+  elections,
+  faults,
+  info,
+}: ReportData): Markup | false {
   const marks = { elections, faults, endNs: info.durationNs, scale: getDefaultTimeScale(info) };
   const series = buildOperationSeries(buckets, marks.endNs);
   if (!hasClientTimes(info.coverage) || !series.p50.some(({ y }) => y !== null)) return false;
-  const render = (describe: typeof describeLatencyChart, height: number, text: string): Markup => {
-    const chart = describe({ title: '' }, series, marks, LIGHT_TOKENS);
+  const latencies = buildOperationSeries(latency.buckets, marks.endNs);
+  const render = (chart: TimeChartDescription, height: number, text: string): Markup => {
     const figure = {
       ...chart,
       series: chart.series.map((one) => ({ ...one, points: one.screenPoints ?? one.points })),
@@ -202,8 +209,8 @@ export function renderLatencySection({ buckets, elections, faults, info }: Repor
   return renderFold(
     'latency',
     'Latency over time',
-    html`${render(describeLatencyChart, 180, 'The latency (p50 and p99) of acknowledged operations over the run.')}
-    ${render(describeThroughputChart, 135, 'Acknowledged operations per second over the run.')}`,
+    html`${render(describeLatencyChart({ title: '', kind: latency.kind }, latencies, marks, LIGHT_TOKENS), 180, `The latency (p50 and p99) of acknowledged ${latency.kind}s over the run.`)}
+    ${render(describeThroughputChart({ title: '' }, series, marks, LIGHT_TOKENS), 135, 'Acknowledged operations per second over the run.')}`,
   );
 }
 

@@ -7,6 +7,7 @@ import { readCoverageTable } from '../coverage-rows.ts';
 import { hasImportedHistory } from '../model/coverage/coverage.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { convertStates } from './convert-states.ts';
+import { recountLatencies } from './recount-latencies.ts';
 
 const NO_DISK_HOLDS = 'At the end of the run, no disk holds ';
 /** The coarsest timer that the lab knows fires every 15.6 ms, and a client pauses for 20 ms after a failure. */
@@ -59,12 +60,13 @@ function separateTimerLateness(database: SqliteDatabase): void {
 
 /** An operation whose `invoke` event was discarded keeps its due time. */
 function setDueTimes(database: SqliteDatabase): void {
-  database.exec(`UPDATE operation SET due_ns = invoked_ns - call.waited_ns
+  const update = database.prepare(`UPDATE operation SET due_ns = invoked_ns - call.waited_ns
     FROM (
       SELECT ${field('body', 'operation')} AS id, max(0, cast(${field('body', 'waitedNs')} AS INTEGER)) AS waited_ns
       FROM event WHERE kind = 'invoke'
     ) AS call
     WHERE operation.id = call.id AND due_ns <> invoked_ns - call.waited_ns`);
+  if (update.run().changes > 0) recountLatencies(database);
 }
 
 /** The first importers of histories kept only the calls of registers, and stored others as writes to the call's name. */

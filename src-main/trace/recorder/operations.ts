@@ -20,8 +20,8 @@ const COMPLETE_COLUMNS = ['completed_ns', 'outcome', 'log_index', 'node', 'resul
 export class OperationTableWriter {
   /** The total number of operations invoked in the trace. */
   invoked = 0;
-  /** The invocation time of each operation that has not completed. */
-  readonly #invokedNs = new Map<OperationId, Nanoseconds>();
+  /** The due time of each operation that has not completed. */
+  readonly #dueNs = new Map<OperationId, Nanoseconds>();
   readonly #density: EventDensityWriter;
   #changed = new Map<OperationId, Operation>();
   readonly #write: BatchedInsert;
@@ -34,10 +34,9 @@ export class OperationTableWriter {
   constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
     const open = database.prepare(
-      'SELECT id, invoked_ns FROM operation WHERE completed_ns IS NULL AND invoked_ns IS NOT NULL',
+      'SELECT id, due_ns FROM operation WHERE completed_ns IS NULL AND due_ns IS NOT NULL',
     );
-    for (const row of open.raw().iterate() as Iterable<[OperationId, Nanoseconds]>)
-      this.#invokedNs.set(...row);
+    for (const row of open.raw().iterate() as Iterable<[OperationId, Nanoseconds]>) this.#dueNs.set(...row);
     const columns = ['id', ...INVOKE_COLUMNS, ...COMPLETE_COLUMNS];
     this.#write = new BatchedInsert(database, 'operation', columns, INVOKE_COLUMNS);
     this.#complete = new BatchedInsert(database, 'operation', columns, COMPLETE_COLUMNS);
@@ -45,7 +44,7 @@ export class OperationTableWriter {
 
   invoke(event: InvokeEvent): void {
     this.invoked++;
-    this.#invokedNs.set(event.operation, event.atNs);
+    this.#dueNs.set(event.operation, getDueNs(event));
     this.#density.invoked(event.atNs);
     this.#operation(event.operation).invoke = event;
   }
@@ -53,8 +52,8 @@ export class OperationTableWriter {
   complete(event: CompleteEvent): void {
     this.#operation(event.operation).complete = event;
     const { operation, atNs, outcome } = event;
-    this.#density.completed(atNs, outcome, atNs - (this.#invokedNs.get(operation) ?? atNs));
-    this.#invokedNs.delete(operation);
+    this.#density.completed(atNs, outcome, atNs - (this.#dueNs.get(operation) ?? atNs));
+    this.#dueNs.delete(operation);
   }
 
   flush(): void {

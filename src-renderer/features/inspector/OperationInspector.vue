@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration, stripWorkloadValuePadding } from '../../../src-main/api/index.ts';
+import { stripWorkloadValuePadding } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
@@ -10,6 +10,7 @@ import {
   buildFollowedOperation,
   formatOperation,
 } from '../../../src-main/explain/following/followed-item.ts';
+import { formatOperationLatency } from '../../../src-main/explain/writes/operation-latency.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 import InspectorDetails from './InspectorDetails.vue';
 
@@ -24,11 +25,12 @@ const operation = computed(() => story.value?.operation ?? null);
 const facts = computed(() => {
   const of = operation.value;
   if (!of) return [];
-  const { invokedNs, completedNs, index, node, attempts, result, error: why } = of;
+  const { invokedNs, index, node, attempts, result, error: why } = of;
+  const latency = formatOperationLatency(of);
   return [
     { name: 'client', value: of.client },
     { name: 'called', value: when.value(invokedNs, 6) },
-    ...(completedNs === null ? [] : [{ name: 'took', value: formatDuration(completedNs - invokedNs) }]),
+    ...(latency === undefined ? [] : [{ name: 'took', value: latency }]),
     ...(node === null ? [] : [{ name: 'answered by', value: node }]),
     ...(index === null ? [] : [{ name: run.words.entry, value: formatCount(index) }]),
     ...(attempts === null ? [] : [{ name: 'attempts', value: formatCount(attempts) }]),

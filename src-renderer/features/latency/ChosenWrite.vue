@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
-import { formatDuration, type OperationLifecycle } from '../../../src-main/api/index.ts';
+import type { OperationLifecycle } from '../../../src-main/api/index.ts';
 import {
   buildFollowedOperation,
   type FollowedStep,
 } from '../../../src-main/explain/following/followed-item.ts';
-import { getMaterialQueuedNs } from '../../../src-main/explain/writes/waterfall.ts';
 import { useWritesPlaceStore } from '../../stores/place/writes-place.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -24,10 +23,6 @@ const heading = useTemplateRef('heading');
 
 const operation = computed(() => props.story.operation);
 const noun = computed(() => (operation.value.call === 'get' ? 'read' : 'write'));
-const queue = computed(() => {
-  const queuedNs = getMaterialQueuedNs(props.story);
-  return queuedNs > 0 ? `, after it had waited ${formatDuration(queuedNs)} for a free client` : '';
-});
 const item = computed(() =>
   buildFollowedOperation({ kind: 'operation', id: operation.value.id }, props.story, run.words),
 );
@@ -49,7 +44,7 @@ watch(
     <div ref="heading" class="mb-2 flex scroll-mt-2 items-center justify-between gap-4">
       <div class="flex min-w-0 flex-wrap items-baseline gap-x-3" aria-live="polite">
         <h2 class="text-title font-semibold">
-          {{ item.waterfall?.sentence ?? `This ${noun} ${formatOperationEnd(operation)}${queue}` }}
+          {{ item.waterfall?.sentence ?? `This ${noun} ${formatOperationEnd(operation)}` }}
         </h2>
         <span class="mono truncate text-t3">{{ formatOperationLabel(operation, when) }}</span>
       </div>

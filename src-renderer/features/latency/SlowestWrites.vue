@@ -137,10 +137,10 @@ const lists = computed(() => {
             :aria-pressed="write.id === place.write"
             @click="place.showWrite(write.id)"
           >
-            <span class="mono min-w-40 truncate text-left text-accent">{{
+            <span class="mono min-w-40 shrink-0 truncate text-left text-accent">{{
               formatOperationLabel(write, when)
             }}</span>
-            <span class="whitespace-nowrap tabular-nums">{{ formatOperationEnd(write) }}</span>
+            <span class="text-left tabular-nums">{{ formatOperationEnd(write) }}</span>
           </button>
           <p v-if="writes.length === 0" class="px-2.5 text-t2">None</p>
           <p v-else-if="more > 0" class="px-2.5 text-t2">and {{ formatCount(more) }} more</p>

@@ -53,7 +53,7 @@ const ring = computed(() => {
   const chosen = story.value?.operation;
   if (chosen?.outcome !== 'ok' || chosen.completedNs === null) return undefined;
   if (props.data.isMixed && chosen.call === 'get') return undefined;
-  return { x: chosen.completedNs / 1e9, y: (chosen.completedNs - chosen.invokedNs) / 1e6 };
+  return { x: chosen.completedNs / 1e9, y: (chosen.completedNs - chosen.dueNs) / 1e6 };
 });
 
 const scale = computed(() => getDefaultTimeScale(run.info));
@@ -62,8 +62,7 @@ const caveat = computed(() => {
   const { hasReads, hasWrites, isPartial } = props.data.kinds;
   const omitted = isPartial ? 'reads, and the time ranges whose events were discarded' : 'reads';
   const subject = hasWrites ? `The chart leaves out ${omitted}.` : 'The chart shows reads.';
-  const queue = props.answer?.hasQueue && "The charts and details show only the cluster's answer.";
-  return [describeMissingTimestamps(run.coverage), hasReads && subject, queue].filter(Boolean).join(' ');
+  return [describeMissingTimestamps(run.coverage), hasReads && subject].filter(Boolean).join(' ');
 });
 const bucketNs = computed(() => {
   const bucket = props.data.buckets[0];
@@ -76,7 +75,7 @@ const elections = computed(() => {
 });
 const chart = computed(() =>
   describeLatencyChart(
-    { title: props.file, caveat: caveat.value },
+    { title: props.file, caveat: caveat.value, kind: props.data.kinds.hasWrites ? 'write' : 'read' },
     buildOperationSeries(props.data.latencyBuckets, props.data.endNs),
     { ...props.data, elections: elections.value, scale: scale.value },
     appearance.tokens,

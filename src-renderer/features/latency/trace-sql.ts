@@ -23,8 +23,8 @@ const PARTS: Readonly<Record<ElectionMetric, string>> = {
 /** Returns an SQL query that lists each value of a metric together with its cumulative fraction (the CDF). */
 export function buildDistributionSql(subject: DistributionMetric, endNs: number): string {
   if (subject === 'operation')
-    return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,
-  cume_dist() OVER (ORDER BY completed_ns - invoked_ns) AS share
+    return `SELECT (completed_ns - due_ns) / 1e6 AS ms,
+  cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
 FROM operation WHERE outcome = 'ok' ORDER BY ms`;
   if (subject === 'leaderless')
     return `SELECT ms, cume_dist() OVER (ORDER BY ms) AS share, is_lower_bound FROM (
@@ -39,7 +39,7 @@ FROM election WHERE previous_leader IS NOT NULL AND ${part} IS NOT NULL ORDER BY
 /** Returns a query for the throughput and latency of acknowledged operations, bucketed by completion time. */
 export function buildOperationsSql(bucketNs: number, writesOnly = false): string {
   return `WITH took AS (
-  SELECT completed_ns / ${bucketNs} AS bucket, (completed_ns - invoked_ns) / 1e6 AS ms
+  SELECT completed_ns / ${bucketNs} AS bucket, (completed_ns - due_ns) / 1e6 AS ms
   FROM operation WHERE outcome = 'ok'${writesOnly ? ` AND call <> 'get'` : ''}
 ), ranked AS (
   SELECT bucket, ms, row_number() OVER (PARTITION BY bucket ORDER BY ms) AS rank,

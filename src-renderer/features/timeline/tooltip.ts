@@ -28,6 +28,7 @@ import { formatLogCause } from '../../../src-main/explain/timeline/faults/log-ca
 import { listSyncLabels } from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
 import { LANE_MARKER_LABELS } from '../../../src-main/explain/timeline/lane-marks.ts';
 import { describeSegment } from '../../../src-main/explain/timeline/segments.ts';
+import { formatOperationLatency } from '../../../src-main/explain/writes/operation-latency.ts';
 
 interface TooltipText {
   readonly title: string;
@@ -146,8 +147,9 @@ export function buildTooltipText(
       };
     case 'operation': {
       const { operation } = hit;
-      const { completedNs, invokedNs, outcome } = operation;
-      const took = completedNs === null ? '' : ` after ${formatDuration(completedNs - invokedNs)}`;
+      const { invokedNs, outcome } = operation;
+      const latency = formatOperationLatency(operation);
+      const took = latency === undefined ? '' : ` after ${latency}`;
       return {
         title: `${operation.call} ${operation.key} by ${operation.client}`,
         lines: [`called ${write(invokedNs)}`, `${outcome}${took}`],

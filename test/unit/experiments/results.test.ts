@@ -314,7 +314,7 @@ describe('a box plot with timed-out trials', () => {
 describe('the SQL shown with a chart of a run', () => {
   it('does not truncate the rate for buckets of whole seconds', () => {
     const database = openDatabase(':memory:');
-    database.exec(`CREATE TABLE operation (invoked_ns INTEGER, completed_ns INTEGER, outcome);
+    database.exec(`CREATE TABLE operation (due_ns INTEGER, completed_ns INTEGER, outcome);
       INSERT INTO operation VALUES (0, 1000000, 'ok'), (0, 2000000, 'ok'), (0, 3000000, 'ok')`);
     const [row] = database.prepare(buildOperationsSql(2e9)).all();
     database.close();
@@ -357,7 +357,7 @@ describe('the SQL shown with a chart of a run', () => {
     const longestMs = Number(took.at(-1)?.['ms']);
     expect(longestMs).toBeLessThanOrEqual(largest);
     expect(longestMs).toBeGreaterThan(largest / 1.045);
-    expect(((operation?.completedNs ?? 0) - (operation?.invokedNs ?? 0)) / 1e6).toBeCloseTo(longestMs, 9);
+    expect(((operation?.completedNs ?? 0) - (operation?.dueNs ?? 0)) / 1e6).toBeCloseTo(longestMs, 9);
     for (const part of ['election', 'detection', 'campaign', 'firstCommit', 'downtime'] as const)
       expect(ask(buildDistributionSql(part, Number.MAX_SAFE_INTEGER), trace)).toHaveLength(
         elections.filter(({ previousLeader }) => previousLeader !== null).length,

@@ -98,6 +98,8 @@ it.each([
   expect(values('invoke', 'waitedNs')).toEqual([0, 2 * MS, 0]);
   expect(values('invoke', 'lateNs')).toEqual([MS, null, MS]);
   expect(select(file, 'SELECT due_ns / 1e6 FROM operation ORDER BY id').flat()).toEqual([110, 113, 160]);
+  const counted = select(file, 'SELECT max_ns, latencies FROM operation_density WHERE slot_ns = 1e9');
+  expect(counted).toEqual([[7 * MS, '{"357":2,"364":1}']]);
   expect(values('refuse', 'reasonCode')).toEqual(['log-behind']);
   expect(values('verdict', 'rules[0].checked')).toEqual([3]);
   expect(withTrace(file, (trace) => trace.query('info', {}).options)).toMatchObject({

@@ -25,7 +25,7 @@ const rowsOf = (figure: Figure) => renderFigureCsv(figure).trim().split('\r\n');
 
 function latencyFigure(values: (number | null)[], marks = NO_MARKS) {
   const p50 = values.map((y, x) => ({ x, y }));
-  return describeLatencyChart(CAPTION, { p50, p99: [] }, marks, LIGHT_TOKENS);
+  return describeLatencyChart({ ...CAPTION, kind: 'write' }, { p50, p99: [] }, marks, LIGHT_TOKENS);
 }
 
 function queryFigure(kind: 'bar' | 'line', rows: (string | number | null)[][], isTruncated = false) {

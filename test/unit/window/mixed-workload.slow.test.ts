@@ -27,7 +27,7 @@ it('leaves reads out of the chart, and finds the write behind each point', async
   const found = [0.5, 0.99].map(
     (quantile) => trace.query('operationAtQuantile', { ...range, quantile }).operation!,
   );
-  expect(found.map(({ call, invokedNs, completedNs }) => [call, (completedNs! - invokedNs) / 1e6])).toEqual([
+  expect(found.map(({ call, dueNs, completedNs }) => [call, (completedNs! - dueNs) / 1e6])).toEqual([
     ['put', p50Ms],
     ['put', p99Ms],
   ]);

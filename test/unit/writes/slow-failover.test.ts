@@ -55,7 +55,7 @@ it('says that writes are slow only while they are', async () => {
     const slowdown = findSlowdownAt(measured, run.periods, { atNs, faults }, recentNs);
     return slowdown && describeOngoingSlowdown(slowdown, faults);
   };
-  const slow = 'Messages on all links were delayed by 600 ms. Writes are 600 times slower.';
+  const slow = 'Messages on all links were delayed by 600 ms. Writes are 1,100 times slower.';
   expect([8e9, 11e9, 20e9].map((atNs) => describeAt(atNs))).toEqual([undefined, slow, undefined]);
   // The slowdown continues after the failover, which is an outage.
   expect([14e9, 18e9].map((atNs) => describeAt(atNs))).toEqual([undefined, slow]);

@@ -23,10 +23,11 @@ function follow(steps, { cluster, ...fields } = {}) {
     ],
   };
   return queryScenario(scenario, 1, async (ask) => {
-    const parts = await ask('latencyParts', { fromNs: 0, toNs: 1e12 });
-    const { id } = parts.unacknowledged.writes[0] ?? parts.slowestWrites[0];
     // These tests are about the cluster's part of the path.
-    const story = { ...(await ask('operationStory', { id })), queuedNs: 0 };
+    const parts = await ask('latencyParts', { fromNs: 0, toNs: 1e12, answerOnly: true });
+    const { id } = parts.unacknowledged.writes[0] ?? parts.slowestWrites[0];
+    const { operation, ...path } = await ask('operationStory', { id });
+    const story = { ...path, operation: { ...operation, dueNs: operation.invokedNs } };
     const { sentence, rows } = layOutWaterfall(story);
     expect(coversWrite(story)).toBe(true);
     expect(coversWrite({ ...story, legs: rows.filter(({ isOnPath }) => isOnPath) })).toBe(true);

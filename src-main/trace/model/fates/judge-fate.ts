@@ -15,6 +15,7 @@ export type ClientWrite = Pick<
   | 'expected'
   | 'outcome'
   | 'error'
+  | 'dueNs'
   | 'invokedNs'
   | 'completedNs'
 >;

@@ -57,6 +57,8 @@ export interface WriteFate {
   mostNodes: number;
   /** The entry that took its index. `isCommitted` is false if that entry has only overwritten it in a log. */
   replacedBy: (CreatedValue & { isCommitted: boolean }) | null;
+  /** When it was due. It waited for a free client until `invokedNs`. */
+  dueNs: Nanoseconds;
   invokedNs: Nanoseconds;
   storedNs: Nanoseconds | null;
   committedNs: Nanoseconds | null;

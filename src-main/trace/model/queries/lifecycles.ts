@@ -93,8 +93,6 @@ export interface OperationLifecycle extends WritePath {
   operation: OperationRow & { expected: string | null; attempts: number | null };
   /** The fate of the write at the end of the trace, or what the read missed. */
   fates: WriteFates;
-  /** How long the operation waited for a free client before it was invoked. */
-  queuedNs: number;
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */
   moments: LifecycleStep[];
   /**

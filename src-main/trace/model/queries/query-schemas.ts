@@ -137,7 +137,12 @@ export const querySchemas = {
     filter: timelineFilter.optional(),
   }),
   elections: nothing,
-  latencyParts: z.strictObject({ ...span, sample: z.number().int().min(1).optional() }),
+  latencyParts: z.strictObject({
+    ...span,
+    sample: z.number().int().min(1).optional(),
+    /** Measures only the cluster's answer, without the wait for a free client. */
+    answerOnly: z.boolean().optional(),
+  }),
   electionRounds,
   electionMessages: z.strictObject({ election: z.number().int().min(1) }),
   catchUps: nothing,

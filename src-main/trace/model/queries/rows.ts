@@ -43,6 +43,8 @@ export interface OperationRow {
   call: string;
   key: string;
   value: string | null;
+  /** Its latency runs from this time. It waited for a free client until `invokedNs`. */
+  dueNs: Nanoseconds;
   invokedNs: Nanoseconds;
   completedNs: Nanoseconds | null;
   outcome: 'ok' | 'fail' | 'unknown' | 'open';

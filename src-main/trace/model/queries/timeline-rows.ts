@@ -51,7 +51,7 @@ export interface OperationBucket {
   acknowledged: number;
   failed: number;
   unknown: number;
-  /** The median latency of the operations acknowledged in the bucket, or null if there were none. */
+  /** The median latency of the operations acknowledged in the bucket, from when they were due. Null if there were none. */
   p50Ms: number | null;
   p99Ms: number | null;
   maxMs: number | null;

@@ -32,7 +32,8 @@ export class LiveTraffic {
       if (!this.#picks(event.client, event.atNs)) return;
       const { operation: id, client, call, key, value = null, atNs: invokedNs } = event;
       const open = { completedNs: null, index: null, node: null, result: null, error: null };
-      this.#operations.push({ id, client, call, key, value, invokedNs, outcome: 'open', ...open });
+      const dueNs = invokedNs - (event.waitedNs ?? 0);
+      this.#operations.push({ id, client, call, key, value, dueNs, invokedNs, outcome: 'open', ...open });
       if (this.#operations.length > OPERATIONS_MAX) this.#operations.shift();
       return;
     }

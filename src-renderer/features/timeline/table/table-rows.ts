@@ -13,6 +13,7 @@ import { describeDeliveryStatus, getMessageEndNs } from '../../../../src-main/ex
 import { describeBallotHistory } from '../../../../src-main/explain/wording/ballots.ts';
 import { getMessageIdOfEvent } from '../../../../src-main/explain/wording/events.ts';
 import { formatCount, pluralize } from '../../../../src-main/explain/wording/format.ts';
+import { formatOperationLatency } from '../../../../src-main/explain/writes/operation-latency.ts';
 
 export interface TableRow {
   readonly position: RowPosition;
@@ -71,7 +72,8 @@ function describeMessage(row: MessageRow, words: ProtocolVocabulary): string {
 }
 
 function describeOperation(row: OperationRow, words: ProtocolVocabulary): string {
-  const took = row.completedNs === null ? '' : ` after ${formatDuration(row.completedNs - row.invokedNs)}`;
+  const latency = formatOperationLatency(row);
+  const took = latency === undefined ? '' : ` after ${latency}`;
   const at = row.index === null ? '' : `, ${words.entry} ${formatCount(row.index)}`;
   return `${row.id}: ${formatOperation(row)}, ${row.outcome}${took}${at}${row.error ? `: ${row.error}` : ''}`;
 }

@@ -245,7 +245,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       acknowledged: '',
       failed: '',
       unknown: '',
-      max_ns: 'the highest latency of an acknowledged operation',
+      max_ns: 'the highest latency of an acknowledged operation, from when it was due',
       latencies:
         'a histogram of the latencies of acknowledged operations, as a map from bucket number to count. Bucket _k_ holds latencies above 2^((_k_-1)/16) ns and up to 2^(_k_/16) ns',
     },

@@ -77,7 +77,12 @@ describe('operations over time', () => {
       at >= 20 && bucket.acknowledged > 0 ? { ...bucket, p50Ms: 1_200, p99Ms: 1_200 } : bucket,
     );
     const marks = { elections: [], faults: [], endNs: 6e9 };
-    const chart = describeLatencyChart({ title: '' }, buildOperationSeries(slowed, 6e9), marks, LIGHT_TOKENS);
+    const chart = describeLatencyChart(
+      { title: '', kind: 'write' },
+      buildOperationSeries(slowed, 6e9),
+      marks,
+      LIGHT_TOKENS,
+    );
     for (const { points, measuredPoints = [] } of chart.series) {
       expect(points.slice(19).map(({ x, y }) => `${x.toFixed(3)} ${y}`)).toEqual([
         expect.stringMatching(/^0\.975 \d$/),
@@ -97,7 +102,7 @@ describe('operations over time', () => {
     const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
     const series = buildOperationSeries(sparse, 410e6);
     const chart = describeLatencyChart(
-      { title: '' },
+      { title: '', kind: 'write' },
       series,
       { elections: [], faults: [], endNs: 410e6 },
       LIGHT_TOKENS,

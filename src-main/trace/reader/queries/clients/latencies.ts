@@ -32,7 +32,7 @@ export function queryLatencies(
 
 function oneByOne(trace: QueryableTrace): Map<number, number> {
   const counts = new Map<number, number>();
-  const took = trace.statement(`SELECT completed_ns - coalesce(invoked_ns, completed_ns) ${ACKNOWLEDGED}`);
+  const took = trace.statement(`SELECT completed_ns - coalesce(due_ns, completed_ns) ${ACKNOWLEDGED}`);
   for (const ns of took.pluck().iterate() as Iterable<number>) {
     const at = getLatencyBucketIndex(ns);
     counts.set(at, (counts.get(at) ?? 0) + 1);
@@ -55,8 +55,8 @@ export function queryOperationByLatency(
 ): QueryResult<'operationTaking'> {
   const row = trace
     .statement(
-      `SELECT ${OPERATION_COLUMNS} ${ACKNOWLEDGED} AND completed_ns - invoked_ns > ? AND completed_ns - invoked_ns <= ?
-      ORDER BY completed_ns - invoked_ns DESC LIMIT 1`,
+      `SELECT ${OPERATION_COLUMNS} ${ACKNOWLEDGED} AND completed_ns - due_ns > ? AND completed_ns - due_ns <= ?
+      ORDER BY completed_ns - due_ns DESC LIMIT 1`,
     )
     .get(fromNs, toNs) as OperationRow | undefined;
   return { operation: row ?? null };
@@ -73,7 +73,7 @@ export function queryOperationAtQuantile(
   const row = trace
     .statement(
       `SELECT ${OPERATION_COLUMNS} FROM operation WHERE rowid =
-        (SELECT rowid ${selection} ORDER BY completed_ns - invoked_ns DESC, completed_ns LIMIT 1 OFFSET ?)`,
+        (SELECT rowid ${selection} ORDER BY completed_ns - due_ns DESC, completed_ns LIMIT 1 OFFSET ?)`,
     )
     .get(fromNs, toNs, count - Math.max(1, Math.ceil(quantile * count))) as OperationRow | undefined;
   return { operation: row ?? null };

@@ -14,7 +14,7 @@ import { queryEntryLifecycle, toLifecycleStep } from '../entries/entry-lifecycle
 import { queryFates } from '../fates/fates.ts';
 import { readWritePath } from '../writes/write-path.ts';
 import { readOperationEvents } from './operation-events.ts';
-import { readQueuedNs } from './queued-time.ts';
+import { OPERATION_COLUMNS } from './operations.ts';
 
 /**
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
@@ -38,9 +38,7 @@ export function queryOperationLifecycle(
 ): OperationLifecycle | null {
   const operation = trace
     .statement(
-      `SELECT id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
-        log_index AS "index", node, result, error, expected, attempts
-      FROM operation WHERE id = ? AND invoked_ns IS NOT NULL`,
+      `SELECT ${OPERATION_COLUMNS}, expected, attempts FROM operation WHERE id = ? AND invoked_ns IS NOT NULL`,
     )
     .get(id) as OperationLifecycle['operation'] | undefined;
   if (operation === undefined) return null;
@@ -57,7 +55,6 @@ export function queryOperationLifecycle(
   return {
     operation,
     fates: queryFates(trace, { operations: [id] }),
-    queuedNs: readQueuedNs(trace, id),
     moments,
     entries,
     missing: missingOf(trace, operation, moments, entries),

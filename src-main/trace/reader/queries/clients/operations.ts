@@ -42,8 +42,8 @@ const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion
 export const AND_IS_WRITE = `AND call <> 'get'`;
 /** Uses the index of the ids, which begin with the name of the client. */
 export const IS_MANUAL = `id > '${MANUAL_CLIENT}/' AND id < '${MANUAL_CLIENT}0'`;
-export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
-  log_index AS "index", node, result, error`;
+export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, due_ns AS dueNs, invoked_ns AS invokedNs,
+  completed_ns AS completedNs, outcome, log_index AS "index", node, result, error`;
 
 /** Implements the `operations` query: the operations that overlap the time range, in invocation order. */
 export function queryOperations(
@@ -193,9 +193,9 @@ function addRows(
     const tally = tallies[getBucketAt(atNs, range)];
     if (tally) tally.counts.invoked++;
   }
-  const [completed = [], outcomes = [], began = []] = readColumns(
+  const [completed = [], outcomes = [], due = []] = readColumns(
     trace,
-    ['completed_ns', 'outcome', 'invoked_ns'].map(buildValueArraySql),
+    ['completed_ns', 'outcome', 'due_ns'].map(buildValueArraySql),
     `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ? ${filter}`,
     [fromNs, toNs],
   ) as [number[], string[], (number | null)[]];
@@ -203,7 +203,7 @@ function addRows(
     const tally = tallies[getBucketAt(atNs, range)];
     if (tally === undefined) continue;
     if (outcomes[row] === 'ok') {
-      const latencyNs = atNs - (began[row] ?? atNs);
+      const latencyNs = atNs - (due[row] ?? atNs);
       tally.latenciesNs.push(latencyNs);
       tally.maxNs = Math.max(tally.maxNs, latencyNs);
     } else if (outcomes[row] === 'fail') tally.counts.failed++;

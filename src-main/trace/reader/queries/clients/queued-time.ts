@@ -1,6 +1,4 @@
 /** Reads how long operations waited for a free client. */
-import type { OperationId } from '../../../../consensus/replica.ts';
-import type { Nanoseconds } from '../../../model/events.ts';
 import type { TimedOperation } from '../../../model/load/operation-log.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
@@ -8,12 +6,7 @@ import { ANSWERED_FLAG } from './client-impact.ts';
 import { IS_MANUAL } from './operations.ts';
 
 /** An SQL expression for how long a row of `operation` waited for a free client. */
-export const QUEUED_NS = 'invoked_ns - due_ns';
-
-export function readQueuedNs(trace: QueryableTrace, id: OperationId): Nanoseconds {
-  const queuedNs = trace.statement(`SELECT ${QUEUED_NS} FROM operation WHERE id = ?`).pluck().get(id);
-  return (queuedNs as Nanoseconds | null | undefined) ?? 0;
-}
+const QUEUED_NS = 'invoked_ns - due_ns';
 
 /**
  * @param selection The rest of a query of `operation`, starting with `FROM`.

@@ -4,7 +4,6 @@ import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { ANSWERED_FLAG } from './client-impact.ts';
 import { AND_IS_WRITE } from './operations.ts';
-import { QUEUED_NS } from './queued-time.ts';
 import { SAMPLED_WRITES, sampleWrites } from './sample-writes.ts';
 
 /** No comparison calls a faster write slow on its own, so those need no sorting. */
@@ -22,7 +21,7 @@ export function queryWriteTimings(
   const read = (selection: string, values: readonly number[], weight: number): WriteTimings => {
     const [invokedNs, tookNs, answered, queuedNs, clients, nodes] = readColumns(
       trace,
-      ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG, QUEUED_NS, 'client', 'node'].map(
+      ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG, 'invoked_ns - due_ns', 'client', 'node'].map(
         buildValueArraySql,
       ),
       selection,

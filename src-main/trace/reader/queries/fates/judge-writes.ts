@@ -14,7 +14,7 @@ import { readLogEvidence } from './log-evidence.ts';
 
 /** Selects the operations that were invoked by `@atNs`, as their clients knew them at that time. */
 export const SELECT_OPERATIONS = `SELECT id AS operation, client, call, op_key AS key, value, expected,
-    invoked_ns AS invokedNs, iif(completed_ns <= @atNs, completed_ns, NULL) AS completedNs,
+    due_ns AS dueNs, invoked_ns AS invokedNs, iif(completed_ns <= @atNs, completed_ns, NULL) AS completedNs,
     iif(completed_ns <= @atNs, outcome, 'open') AS outcome, iif(completed_ns <= @atNs, error, NULL) AS error
   FROM operation WHERE +invoked_ns <= @atNs`;
 

@@ -1,7 +1,8 @@
 /** Implements the `latencyParts` query, which compares the typical writes of a time range with the slowest. */
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { OperationRow } from '../../../model/queries/rows.ts';
-import { sumParts } from '../../../model/writes/sum-parts.ts';
+import { getTotalDurationNs } from '../../../model/time-intervals.ts';
+import { listQueueLegs, sumParts } from '../../../model/writes/sum-parts.ts';
 import type { CompletedWrite, LatencyParts, WriteSample } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { OPERATION_COLUMNS } from '../clients/operations.ts';
@@ -16,12 +17,13 @@ const UNACKNOWLEDGED = `NOT ${ANSWERED_FLAG} AND (outcome <> 'open' OR NOT ?)`;
 
 export function queryLatencyParts(
   trace: QueryableTrace,
-  { fromNs, toNs, sample }: QueryParams<'latencyParts'>,
+  { fromNs, toNs, sample, answerOnly = false }: QueryParams<'latencyParts'>,
 ): LatencyParts {
   const range = sampleWrites(trace, { fromNs, toNs }, sample ?? Infinity).values;
+  const start = answerOnly ? 'invoked_ns' : 'due_ns';
   const rank = (where: string, ...values: number[]): number[] =>
     trace
-      .statement(`SELECT key ${SAMPLED_WRITES} AND ${where} ORDER BY completed_ns - invoked_ns DESC`)
+      .statement(`SELECT key ${SAMPLED_WRITES} AND ${where} ORDER BY completed_ns - ${start} DESC`)
       .pluck()
       .all(...range, ...values) as number[];
   const ranked = rank(`outcome = 'ok'`);
@@ -31,6 +33,7 @@ export function queryLatencyParts(
       trace,
       ranked.slice(Math.floor(ranked.length * from), Math.ceil(ranked.length * to)),
       from > 0,
+      answerOnly,
     );
   return {
     acknowledged: ranked.length,
@@ -49,6 +52,7 @@ function followSample(
   trace: QueryableTrace,
   keys: readonly number[],
   isTypical: boolean,
+  answerOnly: boolean,
 ): WriteSample | null {
   const count = Math.min(keys.length, FOLLOWED_MAX);
   const chosen = Array.from(
@@ -58,9 +62,15 @@ function followSample(
   const writes = readWrites(trace, chosen) as CompletedWrite[];
   const example = writes[Math.floor(count / 2)];
   if (example === undefined) return null;
-  const totalNs = writes.reduce((ns, { invokedNs, completedNs }) => ns + completedNs - invokedNs, 0);
-  const legs = readWriteLegs(trace, writes, isTypical && count > 2 ? totalNs / count : undefined);
-  return { count, meanNs: totalNs / count, parts: sumParts(legs), example };
+  const answersNs = writes.reduce((ns, { invokedNs, completedNs }) => ns + completedNs - invokedNs, 0);
+  const legs = readWriteLegs(trace, writes, isTypical && count > 2 ? answersNs / count : undefined);
+  const queues = answerOnly ? [] : writes.map(listQueueLegs);
+  return {
+    count,
+    meanNs: (answersNs + getTotalDurationNs(queues.flat())) / count,
+    parts: sumParts(legs.map((own, at) => (own.length > 0 ? [...(queues[at] ?? []), ...own] : own))),
+    example,
+  };
 }
 
 function readWrites(trace: QueryableTrace, keys: readonly number[]): OperationRow[] {

@@ -1,0 +1,14 @@
+import { formatDuration, type OperationRow } from '../../api/index.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
+
+/**
+ * Formats the time from when an operation was due until it ended, such as `56 ms` or
+ * `3.80 s (3.48 s waiting for a free client)`. Returns undefined if it has not ended.
+ */
+export function formatOperationLatency({ dueNs, invokedNs, completedNs }: OperationRow): string | undefined {
+  if (completedNs === null) return undefined;
+  const latency = formatDuration(completedNs - dueNs);
+  return isQueueMaterial(invokedNs - dueNs, completedNs - dueNs)
+    ? `${latency} (${formatDuration(invokedNs - dueNs)} waiting for a free client)`
+    : latency;
+}
