@@ -1,10 +1,8 @@
 /** Tests that compare samples without timeouts, and their distributions. All inputs must be sorted. */
-import { sortAscending, countLeading } from '../../runtime/quantile.ts';
+import { sortAscending } from '../../runtime/quantile.ts';
+import { countBelow, countUpTo } from './count-sorted.ts';
+import { computeExactRankChance } from './exact-tests.ts';
 import { mean } from './quantiles.ts';
-
-export function countUpTo(sorted: ArrayLike<number>, value: number): number {
-  return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) <= value);
-}
 
 /** Returns the asymptotic p-value of the largest distance between the distribution functions of two samples. */
 export function computeKolmogorovSmirnovChance(distance: number, oneSize: number, otherSize: number): number {
@@ -36,7 +34,7 @@ export interface PairTestResult {
   readonly chance: number;
 }
 
-/** The Mann–Whitney U test, using the normal approximation with a correction for ties. */
+/** The Mann–Whitney U test. It is exact for small samples, and otherwise uses the normal approximation, corrected for ties. */
 export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<number>): PairTestResult {
   const [n, m] = [one.length, other.length];
   let wins = 0;
@@ -45,17 +43,20 @@ export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<numb
     const upTo = countUpTo(other, value);
     wins += (countBelow(other, value) + upTo) / 2;
   }
+  const larger = wins / (n * m);
+  const exact = computeExactRankChance({ exact: one }, { exact: other });
+  if (exact !== undefined) return { larger, chance: exact };
   const total = n + m;
   const variance = ((n * m) / 12) * (total + 1 - tiesOf(one, other) / (total * (total - 1)));
   const distance = Math.max(0, Math.abs(wins - (n * m) / 2) - 0.5);
   const chance = variance <= 0 ? 1 : normalTails(distance / Math.sqrt(variance));
-  return { larger: wins / (n * m), chance };
+  return { larger, chance };
 }
 
 export interface RankTestResult {
   /** The mean rank of each sample among all values, or a score in the same order. */
   readonly meanRanks: readonly number[];
-  /** The asymptotic p-value. */
+  /** The p-value. */
   readonly chance: number;
 }
 
@@ -86,10 +87,6 @@ export function computeChiSquaredTail(x: number, degrees: number): number {
     logTerm += Math.log(x / degree);
   }
   return Math.min(1, tail);
-}
-
-export function countBelow(sorted: ArrayLike<number>, value: number): number {
-  return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) < value);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Gehan's generalization of the rank tests to samples with timeouts (Gehan, 1965; Breslow, 1970). */
 import { sortAscending } from '../../runtime/quantile.ts';
-import { computeChiSquaredTail, countBelow, countUpTo, type RankTestResult } from './distributions.ts';
+import { countBelow, countUpTo } from './count-sorted.ts';
+import { computeChiSquaredTail, type RankTestResult } from './distributions.ts';
 import { countValues, type Sample } from './sample.ts';
 
 /** A variance below this fraction of the largest is a rounding error. */

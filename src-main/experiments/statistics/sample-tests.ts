@@ -7,20 +7,31 @@ import {
   type PairTestResult,
   type RankTestResult,
 } from './distributions.ts';
+import { computeExactDistanceChance, computeExactRankChance } from './exact-tests.ts';
 import { runGehanTest } from './gehan-test.ts';
-import { countObservedTo, estimateCdf, findObservedLimit, type Sample } from './sample.ts';
+import {
+  countObservedTo,
+  estimateCdf,
+  findObservedLimit,
+  listHighestValues,
+  poolSamples,
+  type Sample,
+} from './sample.ts';
 
 /** Tests whether any sample tends to have larger values than another. */
 export function testRanks(samples: readonly Sample[]): RankTestResult {
-  return hasTimeouts(samples)
+  const { meanRanks, chance } = hasTimeouts(samples)
     ? runGehanTest(samples)
     : runKruskalWallisTest(samples.map(({ exact }) => exact));
+  const [one, other, third] = samples;
+  const exact = one && other && !third ? computeExactRankChance(one, other) : undefined;
+  return { meanRanks, chance: exact ?? chance };
 }
 
 /** Tests whether one of two samples tends to have larger values. */
 export function testPair(one: Sample, other: Sample): PairTestResult {
   if (!hasTimeouts([one, other])) return runMannWhitneyTest(one.exact, other.exact);
-  return { larger: estimateLargerShare(one, other), chance: runGehanTest([one, other]).chance };
+  return { larger: estimateLargerShare(one, other), chance: testRanks([one, other]).chance };
 }
 
 /** The two-sample Kolmogorov–Smirnov test, on the range that both samples observed. */
@@ -33,7 +44,13 @@ export function testDistance(one: Sample, other: Sample): { distance: number; ch
     0,
   );
   const sizes = [countObservedTo(one, limit), countObservedTo(other, limit)] as const;
-  return { distance, chance: computeKolmogorovSmirnovChance(distance, ...sizes) };
+  const values = listHighestValues(poolSamples([one, other]));
+  // A trial that timed out early has no place in the order, and the others are then compared at every value.
+  const isOrdered = values.length === sizes[0] + sizes[1];
+  const isCompared = (count: number): boolean =>
+    !isOrdered || (values[count - 1] !== values[count] && (values[count - 1] ?? Infinity) <= limit);
+  const exact = computeExactDistanceChance(distance, sizes, isCompared);
+  return { distance, chance: exact ?? computeKolmogorovSmirnovChance(distance, ...sizes) };
 }
 
 /** Returns the largest distance from the known quantiles of a distribution, on the range that the sample observed. */

@@ -2,7 +2,7 @@
 import { countLeading, quantile, sortAscending } from '../../runtime/quantile.ts';
 import { incompleteBeta, type Interval } from './binomial.ts';
 import { cdfFromValues, type CdfCurve, type CurvePoint } from './cdf.ts';
-import { countBelow } from './distributions.ts';
+import { countBelow } from './count-sorted.ts';
 import { computeQuantileInterval, INTERVAL_TAIL } from './quantiles.ts';
 
 /** The values of one measure at one grid point. Both arrays are sorted. */
@@ -12,7 +12,7 @@ export interface Sample {
   readonly bounds: Float64Array;
   /**
    * True if the bounds come from trials that ended before their event, at a time that does not depend on it. False for
-   * a latency, which is a bound because it is high, so that the other trials say nothing about it.
+   * a latency, a wait or an outage, which is a bound because it is high, so that the other trials say nothing about it.
    */
   readonly isCensored: boolean;
 }

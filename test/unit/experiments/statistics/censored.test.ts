@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { runGehanTest } from '../../../../src-main/experiments/statistics/gehan-test.ts';
 import { computeQuantileInterval } from '../../../../src-main/experiments/statistics/quantiles.ts';
 import { createSample, estimateQuantile } from '../../../../src-main/experiments/statistics/sample.ts';
-import {
-  testDistance,
-  testPair,
-  testRanks,
-} from '../../../../src-main/experiments/statistics/sample-tests.ts';
+import { testDistance, testPair } from '../../../../src-main/experiments/statistics/sample-tests.ts';
 
 const { cases } = JSON.parse(readFileSync(new URL('censored-samples.json', import.meta.url), 'utf8'));
 const upTo = (count, from = 1) => Array.from({ length: count }, (_, at) => from + at);
@@ -17,8 +14,7 @@ describe('samples with timeouts', () => {
     for (const [at, { quantiles }] of rows.entries())
       for (const [percent, value] of Object.entries(quantiles))
         expect(estimateQuantile(samples[at], Number(percent) / 100).value).toBe(value ?? Infinity);
-    expect(testRanks(samples).chance).toBeCloseTo(p, 6);
-    if (samples.length === 2) expect(testPair(samples[0], samples[1]).chance).toBeCloseTo(p, 6);
+    expect(runGehanTest(samples).chance).toBeCloseTo(p, 6);
   });
 
   it.each([6, 17, 100])('that all ended before the first of %i values change no interval', (count) => {
