@@ -141,6 +141,7 @@ export {
 } from '../experiments/figure/series-marks.ts';
 export * from '../experiments/questions/create-question.ts';
 export { getEventSize, getSharedSize, listCases } from '../experiments/questions/question-cases.ts';
+export * from '../experiments/questions/question-draft.ts';
 export * from '../experiments/questions/question-error.ts';
 export * from '../experiments/questions/question-events.ts';
 export * from '../experiments/questions/question.ts';

@@ -24,14 +24,8 @@ const store = useQuestionStore();
 const { question, file, problem } = storeToRefs(store);
 const isChanging = ref(false);
 
-const measure = computed({
-  get: () => question.value.measure,
-  set: (next) => store.choosePair(next, question.value.parameter),
-});
-const parameter = computed({
-  get: () => question.value.parameter,
-  set: (next) => store.choosePair(question.value.measure, next),
-});
+const measure = useQuestionField('measure');
+const parameter = useQuestionField('parameter');
 const values = useQuestionField('values');
 const series = useQuestionField('series');
 const namedValues = computed(() => listNamedValues(question.value));

@@ -18,7 +18,7 @@ const fields = computed(() =>
 );
 const profile = computed({
   get: () => question.value.setup.profile,
-  set: (next) => store.changeSetup({ profile: next }),
+  set: (next) => store.change({ setup: { profile: next } }),
 });
 </script>
 
@@ -32,7 +32,7 @@ const profile = computed({
         :min="QUESTION_SETUP_LIMITS[id].min"
         :max="QUESTION_SETUP_LIMITS[id].max"
         :value="Number.isNaN(question.setup[id]) ? '' : question.setup[id]"
-        @input="store.changeSetup({ [id]: ($event.target as HTMLInputElement).valueAsNumber })"
+        @input="store.change({ setup: { [id]: ($event.target as HTMLInputElement).valueAsNumber } })"
       />
     </label>
     <select v-model="profile" class="field" aria-label="Timers">
