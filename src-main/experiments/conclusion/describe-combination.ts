@@ -1,6 +1,8 @@
 /** Names a combination of values that hurts, although none of those values does alone. */
 import { formatList } from '../../text/words.ts';
 import { describeCondition, describeGridPoint } from '../model/grid-point-names.ts';
+import { computeClopperPearsonInterval, type Interval } from '../statistics/binomial.ts';
+import { countValues, estimateQuantile } from '../statistics/sample.ts';
 import { countAffected } from './describe-events.ts';
 import { beginWith, findSharedLabels, selectLabel } from './describe-places.ts';
 import type { Sweep } from './find-effects.ts';
@@ -26,6 +28,9 @@ export function describeCombination(
     others.every(({ labels }) => names.some((name) => labels[name] !== shared.labels[name])) &&
     sweeps.some((sweep) => sweep.effect !== null && sweep.rows.some((row) => worst.includes(row)));
   if (!isCombination || !(isCounted || standApart(others, worst))) return undefined;
+  const findInterval = (row: KnownRow): Interval =>
+    isCounted ? computeClopperPearsonInterval(row.affected, countValues(row)) : estimateQuantile(row, 0.5);
+  if (!areDisjoint(worst.map(findInterval), others.map(findInterval))) return undefined;
   const values = formatList(names.map((name) => describeGridPoint(selectLabel(shared, name))));
   const condition = describeCondition(shared);
   const only = `only ${condition.includes('when ') ? condition : `with ${names.length === 2 ? 'both' : 'all of'} ${values}`}`;
@@ -34,6 +39,11 @@ export function describeCombination(
     return `The median ${words.noun} was ${quote(worst)} ${only}, and ${quote(others)} otherwise.`;
   const size = worst.every(({ median }) => words.isTelling(median)) ? ` (median ${quote(worst)})` : '';
   return beginWith('', `${event.happened} ${only}, in ${countAffected(worst)}${size}`);
+}
+
+/** "Only" also claims that the other rows are spared, which a row whose 95% interval reaches a worst row's does not show. */
+function areDisjoint(worst: readonly Interval[], others: readonly Interval[]): boolean {
+  return worst.every((one) => others.every(({ low, high }) => high < one.low || low > one.high));
 }
 
 /** Returns the rows on the worse side of the largest ratio between two neighbouring medians. */

@@ -14,6 +14,7 @@ import {
   poolSamples,
 } from '../statistics/sample.ts';
 import { describeEffect, sortBySize, type AffectedSweep } from './describe-effects.ts';
+import { beginWith } from './describe-places.ts';
 import { exceeds, findEffects, isNotable, type Effect, type Sweep } from './find-effects.ts';
 import { MeasureWording } from './measure-wording.ts';
 import { hasMedian, type KnownRow, type Row } from './rows.ts';
@@ -56,6 +57,8 @@ export function describeTail(sweeps: readonly Sweep[], words: MeasureWording): s
   if (kind === 'tendency') return '';
   const reversed = quoteLongerTail(low, high, words, LEVELS.withEffect, RATIO_MIN);
   if (reversed !== undefined) return `The slowest trials show the opposite: ${reversed}.`;
+  const hidden = describeHiddenTail(sweeps, high, words);
+  if (hidden !== undefined) return hidden;
   if (high.median > DWARFED_RATIO_MAX * low.median) return '';
   const dwarfing = quoteLongerTail(
     high,
@@ -65,6 +68,28 @@ export function describeTail(sweeps: readonly Sweep[], words: MeasureWording): s
     (DWARFING_FACTOR * high.median) / low.median,
   );
   return dwarfing === undefined ? '' : `The slowest trials differ much more: ${dwarfing}.`;
+}
+
+/** Names a row whose median looks harmless, although its interval reaches far beyond every trial of the worst row. */
+function describeHiddenTail(
+  sweeps: readonly Sweep[],
+  worst: KnownRow,
+  words: MeasureWording,
+): string | undefined {
+  const longest = getQuantile(worst, 1);
+  const row = sweeps
+    .flatMap(({ rows }) => rows)
+    .find((one) => {
+      const { high } = estimateQuantile(one, 0.5);
+      return RATIO_MIN * one.median < worst.median && high > RATIO_MIN * longest && high < Infinity;
+    });
+  if (row === undefined) return undefined;
+  const count = `${formatInteger(countAbove(row, longest))} of ${pluralize(countValues(row), 'trial')}`;
+  const reached = words.format(estimateQuantile(row, 1).atLeast);
+  return beginWith(
+    describeCondition(row),
+    `${count} exceeded every trial ${describeCondition(worst)}, and reached ${reached}`,
+  );
 }
 
 /** Quotes the percentiles at which `long` is at least `ratio` times `short`. Undefined if there are none, or chance explains them. */

@@ -248,3 +248,17 @@ describe('the conclusion', () => {
     );
   });
 });
+
+it('says "only" just where the intervals of the medians support it', () => {
+  const describeGrid = (lossyPaxos) =>
+    conclude([
+      [{ protocol: 'raft', loss: '0%' }, around(12).slice(5, 15)],
+      [{ protocol: 'raft', loss: '5%' }, around(31).slice(5, 15)],
+      [{ protocol: 'paxos', loss: '0%' }, around(12).slice(5, 15)],
+      [{ protocol: 'paxos', loss: '5%' }, lossyPaxos],
+    ]);
+  expect(describeGrid(around(12).slice(5, 15))).toContain('only with both Raft and 5% loss');
+  const withTail = describeGrid([...around(12).slice(7, 14), 104, 105, 106]);
+  expect(withTail).not.toContain('only');
+  expect(withTail).toMatch(/Paxos.*, 3 of 10 trials exceeded every trial with Raft.*, and reached 106 ms\./);
+});
