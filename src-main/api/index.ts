@@ -112,6 +112,7 @@ export { describeStaleness } from '../checks/model/staleness.ts';
 export * from '../experiments/model/caveats.ts';
 export * from '../experiments/model/result-changes.ts';
 export * from '../experiments/model/grid-point-names.ts';
+export * from '../experiments/model/lower-bounds.ts';
 export * from '../experiments/model/measure-amounts.ts';
 export * from '../experiments/model/real-run.ts';
 export * from '../experiments/model/results.ts';

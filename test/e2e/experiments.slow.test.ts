@@ -173,7 +173,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
     await page.getByText('5: 6 of 6 trials did not meet an expectation: no node is the leader').waitFor();
     for (const name of [FOLD, 'Setup']) await page.getByRole('button', { name }).click();
-    await page.getByText('The trials were not checked for safety.').waitFor();
+    await page.getByText(/^No safety violation in \d+ checked trials\.$/).waitFor();
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.last().innerText(), { timeout: WAIT_MS }).toMatch(/^\s*5\s+\d+/);
     await page.getByRole('img', { name: /against Nodes\. Medians/ }).waitFor();

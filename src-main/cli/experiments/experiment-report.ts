@@ -10,8 +10,12 @@ import type { ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { formatShard, type Shard } from '../../experiments/trials/shard.ts';
-import { isControlScenario } from '../../experiments/trials/scenario-texts.ts';
-import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
+import {
+  createTrialReader,
+  summarizeExperiment,
+  type GridPointSummary,
+} from '../../experiments/trials/summary.ts';
+import { hasFailedStep } from '../../experiments/trials/trial.ts';
 import { quoteForShell } from '../../runtime/command-text.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { pluralizePlain } from '../../text/words.ts';
@@ -104,18 +108,13 @@ export async function reportResults(
       ...inJson(name, experiment, outcome, saved),
     });
   } else printWithHints(formatExperiment(experiment, results, outcome, text, reuse));
-  return hasPassed(experiment, points) ? 0 : 1;
-}
-
-/** True if no trial violated safety, and every row has a value, except the control rows whose steps succeeded. */
-function hasPassed(
-  { points, chosen, measures }: ExperimentOutline,
-  rows: readonly GridPointSummary[],
-): boolean {
-  const outlines = points.filter((_, at) => chosen.includes(at));
-  const isControl = ({ failure }: GridPointSummary, at: number): boolean =>
-    failure === null && isControlScenario(outlines[at]?.text ?? '', measures[0] ?? '');
-  return rows.every((row, at) => row.violated === 0 && (row.trials > 0 || isControl(row, at)));
+  const read = createTrialReader(results, counted);
+  const [primary = ''] = experiment.measures;
+  const hasFailed =
+    points.every(({ trials }) => trials === 0) ||
+    points.some(({ violated }) => violated > 0) ||
+    experiment.chosen.some((point) => read(point).some((trial) => hasFailedStep(trial, primary)));
+  return hasFailed ? 1 : 0;
 }
 
 /** Says that a shard is complete and returns the exit code. */

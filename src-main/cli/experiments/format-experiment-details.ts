@@ -3,6 +3,7 @@ import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
 import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
 import { formatEffectSize } from '../../experiments/model/effect-size.ts';
+import { isCensoredMeasure } from '../../experiments/model/lower-bounds.ts';
 import {
   formatConfidenceInterval,
   OPEN_INTERVAL_NOTE,
@@ -71,11 +72,15 @@ function resultsTable(
   if (kind) heading.push(`unanswered ${kind}s`);
   const rows = byPoint([...heading, ...(isNoisy ? ['timer lag', 'CPU steal'] : [])], (point) => {
     const found = point.figures[id];
+    const formatStatistic = (name: string, value: number | null | undefined): string => {
+      const atLeast = found?.atLeast?.[name];
+      return atLeast === undefined ? formatNumber(value) : `≥ ${formatNumber(atLeast)}`;
+    };
     return [
       found?.trials ?? 0,
-      ...quantiles.map((percent) => formatNumber(found?.quantiles[`p${percent}`])),
-      formatNumber(found?.max),
-      formatNumber(found?.mean),
+      ...quantiles.map((percent) => formatStatistic(`p${percent}`, found?.quantiles[`p${percent}`])),
+      formatStatistic('max', found?.max),
+      formatStatistic('mean', found?.mean),
       ...rates.map((name) => formatPercentage(point.rates[name])),
       ...(hasParts ? [found?.latencyParts?.queuedMs, found?.latencyParts?.answerMs].map(formatNumber) : []),
       ...(kind ? [formatUnansweredShare(found?.unansweredShare)] : []),
@@ -144,17 +149,21 @@ function comparisons({ measures, points }: ExperimentOutline, reference: number,
       `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50% means no difference).`,
       'max CDF gap: the largest gap between the cumulative distribution of these trials and that of the reference trials (0 to 1).',
       'p: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation. The conclusion is stricter, because it allows for the number of comparisons.',
-      'In the simulation, all configurations use the same seeds, so p is an upper bound.',
+      'In the simulation, all configurations use the same seeds, so the evidence may be stronger than p suggests.',
     ]),
   ].join('\n');
 }
 
 function describeTimeouts({ labels, censored, censoredAt }: GridPointSummary, measure: string): string[] {
   const where = Object.values(labels).join(', ') || 'all';
-  const outcome = LATENCY_MEASURES.has(measure) ? 'gave only a lower bound, of' : 'timed out after';
+  const unit = MEASURES_BY_ID.get(measure)?.unit ?? 'count';
+  const outcome =
+    isCensoredMeasure(measure) && unit === 'ms' ? 'timed out after' : 'gave only a lower bound, of';
   return censored === 0
     ? []
-    : [`${where}: ${censored} of the trials ${outcome} ${formatNumber(censoredAt)} ms or more`];
+    : [
+        `${where}: ${censored} of the trials ${outcome} ${formatNumber(censoredAt)}${unit === 'count' ? '' : ` ${unit}`} or more`,
+      ];
 }
 
 /** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0%`. */

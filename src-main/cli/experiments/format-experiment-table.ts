@@ -1,7 +1,7 @@
 /** Formats the main table of an experiment: every measure at each grid point, with a bar for the primary median. */
 import type { MeasuredRows } from '../../experiments/conclusion/describe-disagreements.ts';
 import { isOverloaded, type Row } from '../../experiments/conclusion/rows.ts';
-import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts';
+import { labelLowerBounds } from '../../experiments/model/lower-bounds.ts';
 import { formatMeasureValue, formatMedianDifference } from '../../experiments/model/measure-amounts.ts';
 import {
   formatConfidenceInterval,
@@ -61,7 +61,8 @@ export function formatExperimentTable(
     ),
     ...quantiles
       .filter((percent) => percent !== 50)
-      .map((percent) => createColumn(`p${percent}`, (found) => format(found.quantiles[`p${percent}`]))),
+      .map((percent) => `p${percent}`)
+      .map((name) => createColumn(name, (found) => format(found.quantiles[name], found.atLeast?.[name]))),
   ];
   if (rows.some(({ latencyParts }) => latencyParts))
     columns.push(
@@ -70,7 +71,7 @@ export function formatExperimentTable(
     );
   if (rows.some(({ timedOut }) => timedOut > 0))
     columns.push({
-      heading: LATENCY_MEASURES.has(measure.id) ? 'lower bounds' : 'timed out',
+      heading: labelLowerBounds(measure.id),
       format: ({ timedOut }) => format(timedOut),
     });
   if (showsDifference)
@@ -86,16 +87,13 @@ export function formatExperimentTable(
   return [addBars(rows, first), ...more.map((some) => layOut(rows, some))].join('\n\n');
 }
 
-function format(value: number | null = null): string {
-  return value === null ? '-' : formatMeasureValue(value);
+function format(value: number | null = null, atLeast: number | null = null): string {
+  if (value !== null) return formatMeasureValue(value);
+  return atLeast === null ? '-' : `≥ ${formatMeasureValue(atLeast < 100 ? atLeast : Math.floor(atLeast))}`;
 }
 
 function formatMedian(row: Row): string {
-  const { median, medianAtLeast } = row;
-  if (isOverloaded(row)) return 'not sustained';
-  return median === null && medianAtLeast !== null
-    ? `≥ ${format(Math.floor(medianAtLeast))}`
-    : format(median);
+  return isOverloaded(row) ? 'not sustained' : format(row.median, row.medianAtLeast);
 }
 
 function formatAffected(row: Row): string {

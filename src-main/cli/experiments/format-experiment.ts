@@ -7,7 +7,6 @@ import type { MeasuredRows } from '../../experiments/conclusion/describe-disagre
 import { findReferencePoint, type Row } from '../../experiments/conclusion/rows.ts';
 import {
   describeRepeatsAfterSleep,
-  describeSafety,
   describeSplitRates,
   describeUnanswered,
   describeUnmetExpectations,
@@ -44,6 +43,7 @@ export interface TextRequest {
 interface PrimaryConclusion extends MeasureConclusion {
   readonly rows: readonly Row[];
   readonly others: readonly MeasuredRows[];
+  readonly safety: string;
 }
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
@@ -66,7 +66,12 @@ export function concludePrimary(experiment: ExperimentOutline, results: StoredTr
     if (experiment.chosen.includes(at)) builder.add(point, read(at));
   const primary = getMeasureSummary(experiment.measures[0] ?? '', experiment);
   const others = measures.slice(1).map((measure) => ({ measure, rows: builder.listRows(measure) }));
-  return { ...builder.conclude(primary, true), rows: builder.listRows(primary), others };
+  return {
+    ...builder.conclude(primary, true),
+    rows: builder.listRows(primary),
+    others,
+    safety: builder.describeSafety(),
+  };
 }
 
 export function formatExperiment(
@@ -86,21 +91,16 @@ export function formatExperiment(
   const rows = conclusion.rows.map((row, at) => ({ ...row, statistics: points[at]?.figures[primary] }));
   const isUnsafe = points.some(({ violated }) => violated > 0);
   const named = points.map((point) => ({ ...point, labels: renameLabels(point.labels, names) }));
-  const showsSafety = !isUnsafe && (showsDetails || points.some(({ checked }) => checked > 0));
   const caveats = [
     describeUnanswered(named, measure, describeGridPoint),
     describeSplitRates(named),
     ...listWarnings(named),
     against !== undefined &&
       `The differences are from the median with ${describeGridPoint({ labels: renameLabels(experiment.points[reference]?.labels ?? {}, names) })}${against === reference ? '' : ', because the row of --against has none'}.`,
-    `${describeMethod(experiment, points, reuse)} ${showsSafety ? describeSafety(points) : ''}`,
+    `${describeMethod(experiment, points, reuse)} ${isUnsafe ? '' : conclusion.safety}`,
   ];
   const text = formatAnswer({
-    sentences: [
-      ...(isUnsafe ? [describeSafety(points)] : []),
-      ...conclusion.sentences,
-      ...conclusion.limits.map(({ text }) => text),
-    ],
+    sentences: [...conclusion.sentences, ...conclusion.limits.map(({ text }) => text)],
     table: formatExperimentTable(rows, measure, {
       others: conclusion.others,
       names,

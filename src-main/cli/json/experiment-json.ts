@@ -41,7 +41,7 @@ export interface ExperimentJson extends ResultChanges, ReuseJson {
 }
 
 export interface StatisticsJson extends Partial<Omit<MeasureStatistics, 'quantiles' | 'median'>> {
-  /** The requested quantiles, named `p10`, `p50` and so on. A quantile that censored trials leave unknown is null. */
+  /** The requested quantiles, named `p10`, `p50` and so on. A quantile that censored trials leave unknown is null, and `atLeast` has its lower bound. */
   readonly [quantile: `p${number}`]: number | null;
 }
 
@@ -49,6 +49,8 @@ export interface ConfigurationJson
   extends StatisticsJson, Omit<GridPointSummary, 'labels' | 'figures' | 'rates'> {
   /** The number of trials that produced a value for the first measure. */
   readonly trials: number;
+  /** The number of those that gave only a lower bound. */
+  readonly censored: number;
   /** The installed program that the configuration ran on. */
   readonly ranOn?: { readonly id: string; readonly version: string | null };
   /** The statistics of the other measures, by id. The configuration's own statistics are those of the first measure. */

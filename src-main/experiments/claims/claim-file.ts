@@ -141,7 +141,9 @@ export function readClaimFile(file: string): ClaimFile {
   const schema = claimFileSchema.transform((fields, context): ClaimFile => {
     const { title, says, where, how, waitsFor = null, onlyWhen = null, comment = null, figures } = fields;
     const parts = Object.entries(fields.experiments).flatMap(([name, part]) => {
-      const document = { format: 'quorum-lab/experiment', version: 1, title: `${title}: ${name}`, ...part };
+      const head = { format: 'quorum-lab/experiment', version: 1, title: `${title}: ${name}` };
+      // A claim is judged only by what it requires, and states safety in its scenario's expectations.
+      const document = { ...head, checkRules: false, ...part };
       const read = createExperimentSchema(path.dirname(file)).safeParse(document);
       if (read.success) return [{ name, experiment: read.data, text: stringify(document) }];
       for (const { path: at, message } of read.error.issues)

@@ -47,7 +47,9 @@ export function describeFinding(
   const event = differ && differInSize(known, words) ? undefined : words.findCountedEvent(known);
   // Without a difference, `effects` can only name a limit that may hide one.
   if (event && (differ || effects.length === 0)) {
-    const counts = describeCounts(known, words, event, { differ, isComplete });
+    // The conclusion has already said that rows without a median had the event.
+    const isRest = !differ && rows.some((row) => !hasMedian(row) && row.affected > 0);
+    const counts = describeCounts(known, words, event, { differ, isComplete, isRest });
     return { sentences: attribute(counts), tail: '', isEffect: differ };
   }
   const isEffect = effects.length > 0;
@@ -76,9 +78,10 @@ function describeCounts(
   rows: readonly KnownRow[],
   words: MeasureWording,
   event: TrialEvent,
-  { differ, isComplete }: { differ: boolean; isComplete: boolean },
+  { differ, isComplete, isRest }: { differ: boolean; isComplete: boolean; isRest: boolean },
 ): string[] {
-  const counts = beginWith(isComplete ? '' : 'so far', describeEventRows(rows, words, event, differ));
+  const conditions = [!isComplete && 'so far', isRest && 'otherwise'].filter(Boolean);
+  const counts = beginWith(conditions.join(', '), describeEventRows(rows, words, event, differ));
   const mayMislead = isComplete && !differ && new Set(rows.map(({ affected }) => affected)).size > 1;
   return mayMislead
     ? [counts, 'Chance alone can explain the differences between the configurations.']

@@ -6,7 +6,7 @@ import type { MeasureTitleAndUnit } from '../model/results.ts';
 import { countValues } from '../statistics/sample.ts';
 import { beginWith, describePlaces } from './describe-places.ts';
 import { MeasureWording } from './measure-wording.ts';
-import type { KnownRow, Row } from './rows.ts';
+import { isOverloaded, type KnownRow, type Row } from './rows.ts';
 
 /** Says in which rows and how often something happened. Empty if it never did. */
 export function describeTrials(all: readonly Row[], count: (row: Row) => number, event: string): string {
@@ -22,10 +22,8 @@ export function describeIncompleteTrials(
   { id }: MeasureTitleAndUnit,
   consequence: string,
 ): string {
-  const kind = LATENCY_MEASURES.get(id)?.kind;
   const outcomes = [
-    rows.some(({ timedOut }) => timedOut > 0) &&
-      (kind ? `ended with too many ${kind}s unanswered or unsent` : 'timed out'),
+    rows.some(({ timedOut }) => timedOut > 0) && describeOpenEnd(id),
     rows.some(({ missing }) => missing > 0) && 'gave no value',
   ];
   return describeTrials(
@@ -33,6 +31,23 @@ export function describeIncompleteTrials(
     ({ timedOut, missing }) => timedOut + missing,
     outcomes.filter(Boolean).join(' or ') + explainAbsences(rows) + consequence,
   );
+}
+
+function describeOpenEnd(measure: string): string {
+  const kind = LATENCY_MEASURES.get(measure)?.kind;
+  if (kind !== undefined) return `ended with too many ${kind}s unanswered or unsent`;
+  if (measure === 'unavailable') return 'ended during an outage';
+  return measure === 'downtime' ? 'ended while a client was still waiting' : 'timed out';
+}
+
+/** Quotes the medians that an open wait or outage leaves as lower bounds. Empty if there are none. */
+export function describeBoundedMedians(rows: readonly Row[], words: MeasureWording): string {
+  const bounded = rows.filter(
+    (row) => !row.isCensored && row.median === null && row.medianAtLeast !== null && !isOverloaded(row),
+  );
+  if (bounded.length === 0) return '';
+  const least = words.format(Math.min(...bounded.map(({ medianAtLeast }) => medianAtLeast ?? 0)));
+  return `${`The median ${words.noun} was at least ${least} ${describePlaces(bounded)}`.trim()}.`;
 }
 
 /** Says how the incomplete trials of these rows enter their medians. */
@@ -60,10 +75,9 @@ export function isInOutage({ unrecovered, withoutQuorum, trials }: Row): boolean
   return withoutQuorum > 0 || 2 * unrecovered > trials;
 }
 
-export function describeOutages(rows: readonly Row[], { id }: MeasureTitleAndUnit): string {
+export function describeOutages(rows: readonly Row[]): string {
   const isQuorumLost = rows.every(({ unrecovered, withoutQuorum }) => withoutQuorum === unrecovered);
-  const counted = id === 'unavailable' ? ', which counts only up to the last step' : '';
-  const reason = isQuorumLost ? ', because too few nodes were left to form a quorum' : counted;
+  const reason = isQuorumLost ? ', because too few nodes were left to form a quorum' : '';
   return describeTrials(rows, ({ unrecovered }) => unrecovered, `ended during an outage${reason}`);
 }
 

@@ -32,7 +32,7 @@ export interface Row
   readonly trials: number;
   /** The number of trials with a value above 0. */
   readonly affected: number;
-  /** The number of trials that ended before this measure, or the primary measure, was complete. Overloads are not counted. */
+  /** The number of trials that ended before this measure was complete. Overloads are not counted. */
   readonly timedOut: number;
   /** The number of other trials that gave no value. */
   readonly missing: number;
@@ -71,18 +71,9 @@ export function isOverloaded({ median, overload, timedOut, missing }: Row): bool
   return median === null && overload !== undefined && overload.trials > timedOut + missing;
 }
 
-export function readRow(
-  labels: Row['labels'],
-  trials: readonly TrialResult[],
-  measure: string,
-  primary = measure,
-): Row {
+export function readRow(labels: Row['labels'], trials: readonly TrialResult[], measure: string): Row {
   const sample = readSample(trials, measure);
-  // A trial whose latency is only a lower bound has still run to its end.
-  const awaited = LATENCY_MEASURES.has(primary) ? [measure] : [measure, primary];
-  const finished = trials.filter(({ readings }) =>
-    awaited.every((id) => typeof (readings[id] ?? 0) === 'number'),
-  );
+  const finished = trials.filter(({ readings }) => typeof (readings[measure] ?? 0) === 'number');
   const overloaded = trials.filter(
     (trial) =>
       LATENCY_MEASURES.has(measure) &&

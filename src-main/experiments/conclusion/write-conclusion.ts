@@ -18,6 +18,7 @@ import { describeEventRows } from './describe-events.ts';
 import { describeFinding } from './describe-finding.ts';
 import {
   describeAbsentMeasure,
+  describeBoundedMedians,
   describeIncompleteTrials,
   describeOutages,
   describeTreatment,
@@ -59,14 +60,10 @@ export function writeConclusion(
   const { sentences, tail, isEffect } = describeFinding(rows, sweeps, words, { isComplete, limits });
   const [answer = '', ...details] = sentences;
   const outages = rows.filter(({ unrecovered }) => unrecovered > 0);
-  // The time in outages is its own answer. For other measures, an outage explains the result.
-  const isOutageTime = measure.id === 'unavailable';
-  const leading = isOutageTime ? [] : outages.filter(isInOutage);
+  const leading = outages.filter(isInOutage);
   // A trial that timed out has already been counted.
-  const trailing = describeOutages(
-    outages.filter((row) => !leading.includes(row) && row.unrecovered > row.timedOut),
-    measure,
-  );
+  const trailing = outages.filter((row) => !leading.includes(row) && row.unrecovered > row.timedOut);
+  const bounds = describeBoundedMedians(rows, words);
   const omitted = unknown.filter(
     (row) => !isOverloaded(row) && !(leading.includes(row) && row.unrecovered === row.trials),
   );
@@ -84,13 +81,14 @@ export function writeConclusion(
   const hasLatencies = overloads.length > 0 && rates.length > 0 && toLatencyWording(measure) !== undefined;
   return [
     ...otherRows.map(describeLostWrites),
-    describeOutages(leading, measure),
+    describeOutages(leading),
     ...overloads,
     // If the other rows are alike, the rows that did not finish are the finding.
-    [isEffect ? '' : omission, hasLatencies ? '' : answer].join(' ').trim(),
+    [isEffect ? '' : omission, bounds, hasLatencies || (bounds && known.length === 0) ? '' : answer]
+      .filter(Boolean)
+      .join(' '),
     ...(hasLatencies ? [] : details),
-    isOutageTime ? trailing : '',
-    placesLeader && (isOutageTime || measure.id === 'leaderChanges')
+    placesLeader && (measure.id === 'unavailable' || measure.id === 'leaderChanges')
       ? `The ${words.noun} includes the transfer with which the scenario places the leader.`
       : '',
     describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
@@ -112,7 +110,7 @@ export function writeConclusion(
     ...(known.length > 0 ? otherRows.map((other) => describeAbsentMeasure(other.rows, other.measure)) : []),
     describeQueues(rows, words),
     describeUndrainedQueues(rows),
-    isOutageTime ? '' : trailing,
+    describeOutages(trailing),
   ].filter(Boolean);
 }
 

@@ -12,8 +12,8 @@ import type { Axis } from './axis.ts';
 import { BAR_PITCH, drawBarRow, drawBarSwatch, drawStacks, groupBars, stackSeries } from './bar-marks.ts';
 import { labelCategories } from './category-labels.ts';
 import { LINE_HEIGHT, measureFigureText, wrapText } from './drawing.ts';
-import type { Drawing, PathMark, Position, TextMark } from './drawing.ts';
-import type { Figure } from './figure.ts';
+import type { Drawing, PathMark, PointTarget, Position, TextMark } from './drawing.ts';
+import { getDrawnY, type Figure } from './figure.ts';
 import { labelLines, labelLowerBounds, labelPoints } from './line-labels.ts';
 import type { LabelBox } from './place-labels.ts';
 import {
@@ -150,6 +150,7 @@ function layOutFigure(
   const bottom =
     layout.height === undefined ? top + naturalHeight : Math.max(top + 30, layout.height - below);
   const plot: Plot = {
+    left,
     x: (value) => left + xAxis.fractionOf(value) * (right - left),
     y: (value) => bottom - yAxis.fractionOf(value) * (bottom - top),
   };
@@ -214,7 +215,15 @@ function layOutFigure(
     ...labelLowerBounds(series, plot, area, SIZE.small),
     ...labelPoints(series, (at) => shiftPlot(figure, plot, at), marks, area, SIZE.small),
   );
-  return { drawing: { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet }, plot, area };
+  const targets = series.flatMap(({ points }, at) =>
+    points.flatMap((point): PointTarget[] => {
+      const { x, gridPoint } = point;
+      if (gridPoint === undefined) return [];
+      return [{ gridPoint, at: [shiftPlot(figure, plot, at).x(x), plot.y(getDrawnY(point))] }];
+    }),
+  );
+  const height = Math.ceil(bottom + below);
+  return { drawing: { title: figure.title, width, height, ...sheet, targets }, plot, area };
 }
 
 function drawBreak(
@@ -249,11 +258,12 @@ function shiftPlot({ series: { length }, isXMeasured }: Figure, plot: Plot, inde
 function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
   const { kind, series, categories = [] } = figure;
   const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
-  const xs = [...all.map(({ x }) => x), ...series.flatMap(({ reached }) => reached ?? [])];
+  const xs = [...all.map(({ x }) => x), ...series.flatMap(({ cutOff, reached = cutOff }) => reached ?? [])];
   // The interval of an unknown value is not drawn, so it must not stretch the axis.
-  const ys = all.flatMap(({ y, low = y, high = y, atLeast = y }) =>
-    Number.isFinite(y) ? [y, low, high] : atLeast,
-  );
+  const ys = all.flatMap((point) => {
+    const { y, low = y, high = y } = point;
+    return Number.isFinite(y) ? [y, low, high] : getDrawnY(point);
+  });
   switch (kind) {
     case 'parameter':
       return chooseParameterAxes(figure, xs, ys);

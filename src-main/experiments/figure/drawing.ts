@@ -24,12 +24,19 @@ export interface TextMark {
   readonly upright?: boolean;
 }
 
+/** The position of the marker that stands for a grid point. */
+export interface PointTarget {
+  readonly gridPoint: number;
+  readonly at: Position;
+}
+
 export interface Drawing {
   readonly title: string;
   readonly width: number;
   readonly height: number;
   readonly paths: readonly PathMark[];
   readonly texts: readonly TextMark[];
+  readonly targets?: readonly PointTarget[];
 }
 
 /** The ASCII characters and dashes of Helvetica, by their width in thousandths of the font size. */

@@ -2,6 +2,7 @@
 import { describeSafety, describeUnanswered } from '../model/caveats.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import type { ExperimentFigureKind } from '../model/figure-choice.ts';
+import { labelLowerBounds } from '../model/lower-bounds.ts';
 import type { GridPointResults } from '../model/results.ts';
 import { computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
@@ -21,7 +22,7 @@ import { plotStatistic } from './plot-statistic.ts';
 import { formatPointValues, labelParameters } from './point-titles.ts';
 import { estimateObservedCdf, readTrialSample } from './trial-sample.ts';
 import { describeCondition, formatGridPointTitle, renameLabels } from '../model/grid-point-names.ts';
-import { pluralize } from '../../text/words.ts';
+import { capitalize, pluralize } from '../../text/words.ts';
 
 /** With more curves than this, the confidence bands would overlap too much. */
 export const CONFIDENCE_BANDS_MAX = 3;
@@ -37,14 +38,14 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     const own = trials.find((one) => one.point === point.point);
     const sample = readTrialSample(own, summary);
     const loaded = own?.trials.length ?? 0;
-    return { point, sample, missing: loaded - countValues(sample), isComplete: loaded === own?.total };
+    return { point, sample, missing: loaded - countValues(sample) };
   });
-  const { title = measure, unit = '', latency } = summary ?? {};
+  const { title = measure, unit = '' } = summary ?? {};
   const quantity = withUnit(title, unit);
   const limits = (results.limits[measure] ?? []).map(({ text }) => text);
   const caveats = isOnScreen ? [] : [...(results.clientNotes[measure] ?? []), ...limits];
   const facts = [
-    describeSamples(samples, results, latency ? 'Lower bounds' : 'Timed out'),
+    describeSamples(samples, results, capitalize(labelLowerBounds(measure))),
     describeUnanswered(points, summary, formatPointValues),
     points.some(({ violated }) => violated > 0) && describeSafety(points),
     describeChangedFiles(results),
@@ -88,7 +89,7 @@ function plotDistributions(
   const withPublished = source.withPublished && measure === results.measures[0]?.id;
   const hasBands = samples.length <= CONFIDENCE_BANDS_MAX;
   const series = samples.map(({ point, sample }) => ({
-    ...(kind === 'boxes' && findBoxEnds(sample)),
+    ...(kind === 'boxes' ? findBoxEnds(sample) : findCurveEnd(sample)),
     name: formatPointValues(point),
     points: (kind === 'boxes' ? buildBox(sample) : buildCdf(sample, hasBands)).map((one) =>
       addCaveats(one, point, measure),
@@ -97,7 +98,7 @@ function plotDistributions(
       .filter(({ share }) => kind !== 'boxes' || BOX_SHARES.slice(1, -1).includes(share))
       .map(({ value, share }) => ({ x: value, y: share })),
   }));
-  const drawn = series.flatMap(({ points, published, reached = NaN }) => [
+  const drawn = series.flatMap(({ points, published, cutOff = NaN, reached = cutOff }) => [
     reached,
     ...[...points, ...published].map(({ x }) => x),
   ]);
@@ -112,6 +113,9 @@ function plotDistributions(
       kind === 'boxes'
         ? 'Boxes: quartiles and median. Whiskers: minimum and maximum.'
         : hasBands && 'Bands: 95% confidence.',
+      kind === 'cdf' &&
+        series.some(({ cutOff }) => cutOff !== undefined) &&
+        'An arrow marks a lower bound of the remaining trials.',
       series.some(({ published }) => published.length > 0) &&
         `Grey lines: published ${kind === 'boxes' ? 'quartiles' : 'curves'}.`,
     ],
@@ -122,13 +126,21 @@ function buildBox(sample: Sample): FigurePoint[] {
   if (countValues(sample) === 0) return [];
   const find = (share: number): number =>
     share === 0 ? (sample.exact[0] ?? Infinity) : estimateQuantile(sample, share).value;
-  return BOX_SHARES.map((y) => ({ x: find(y), y }));
+  return BOX_SHARES.map((y) => {
+    const x = find(y);
+    return { x, y, ...(x === Infinity && { atLeast: estimateQuantile(sample, y).atLeast }) };
+  });
 }
 
 function findBoxEnds(sample: Sample): Pick<FigureSeries, 'cutOff' | 'reached'> {
   if (sample.bounds.length === 0) return {};
   const reached = estimateQuantile(sample, 1).atLeast;
   return { cutOff: Math.min(findObservedLimit(sample), reached), reached };
+}
+
+function findCurveEnd(sample: Sample): Pick<FigureSeries, 'cutOff' | 'reached'> {
+  const cutOff = findObservedLimit(sample);
+  return cutOff === Infinity ? {} : { cutOff };
 }
 
 function buildCdf(sample: Sample, hasBand: boolean): FigurePoint[] {

@@ -20,7 +20,6 @@ export interface FigureSource {
   >;
   /** The grid points to draw. */
   readonly points: readonly GridPointResults[];
-  /** The trials, loaded with `measure` as their first measure. */
   readonly trials: readonly GridPointTrials[];
   readonly measure: string;
   readonly withPublished: boolean;
@@ -34,8 +33,6 @@ export interface PointSample {
   readonly sample: Sample;
   /** The number of trials without a value. */
   readonly missing: number;
-  /** False if there were too many trials to load. */
-  readonly isComplete: boolean;
 }
 
 /** `marks` are the sentences of the note that explain the marks and the axes. */

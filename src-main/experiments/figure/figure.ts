@@ -20,8 +20,12 @@ export interface FigurePoint {
   /** The 95% confidence interval of `y`. */
   readonly low?: number;
   readonly high?: number;
-  /** A lower bound of a `y` that is unknown because trials timed out. The CSV ignores it. */
+  /** A lower bound of the measured value, if that is unknown: of `x` in a box, and otherwise of `y`. */
   readonly atLeast?: number;
+  /** Where to draw a lower bound that is not drawn to scale. */
+  readonly drawnAt?: number;
+  /** The index of the grid point that the point describes, so that the window can open its trials. */
+  readonly gridPoint?: number;
   /** For a latency: the fraction of the operations that got no answer. Only the CSV shows it. */
   readonly unansweredShare?: number | null;
   /** The number of trials that did not sustain their load, if there are any. Only the CSV shows it. */
@@ -45,7 +49,7 @@ export interface FigureSeries {
   readonly published?: readonly FigurePoint[];
   /** For a CDF of which only a few points are known: connects them with straight lines instead of steps. */
   readonly isInterpolated?: boolean;
-  /** For a box: the value up to which its distribution is known. Absent if no trial timed out. */
+  /** For a box or a CDF: the value up to which its distribution is known. Absent if all of it is. */
   readonly cutOff?: number;
   /** For a box with `cutOff`: the largest value that any trial reached, which is a lower bound of the maximum. */
   readonly reached?: number;
@@ -84,14 +88,28 @@ export interface Figure {
   readonly marked?: readonly number[];
 }
 
+/** Returns the height of a point's marker, which is at its lower bound if its value is unknown. */
+export function getDrawnY({ y, atLeast = y, drawnAt = atLeast }: FigurePoint): number {
+  return drawnAt;
+}
+
 /** Returns an axis label such as `Latency (ms)`. */
 export function withUnit(label: string, unit: string): string {
   return unit === '' || unit === 'count' ? label : `${label} (${unit})`;
 }
 
-/** Returns the plotted values, one row per point. An unknown value is left empty, and a single unnamed series has no name column. */
+/**
+ * Returns the plotted values, one row per point. An unknown value is left empty, and its lower bound is in the last
+ * column. A single unnamed series has no name column.
+ */
 export function renderFigureCsv(figure: Figure): string {
-  const { kind, xLabel, yLabel, series } = figure;
+  const { kind, xLabel, yLabel } = figure;
+  const series = figure.series.map((one) =>
+    kind === 'cdf' && one.cutOff !== undefined
+      ? { ...one, points: [...one.points, { x: Infinity, y: 1, atLeast: one.cutOff }] }
+      : one,
+  );
+  const hasUnknown = series.some(({ points }) => points.some(({ atLeast }) => atLeast !== undefined));
   const toCsvName = (name: string): string => figure.csvNames?.get(name) ?? name;
   const categories = figure.categories?.map(toCsvName) ?? [];
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
@@ -99,13 +117,14 @@ export function renderFigureCsv(figure: Figure): string {
   const hasOverloads = series.some(({ points }) => points.some(({ overloadedTrials }) => overloadedTrials));
   const toCell = (value = NaN): number | null => (Number.isFinite(value) ? value : null);
   const rowsOf = (name: string, points: readonly FigurePoint[]) =>
-    points.map(({ x, y, low, high, unansweredShare = null, overloadedTrials = 0 }) => [
+    points.map(({ x, y, low, high, atLeast, unansweredShare = null, overloadedTrials = 0 }) => [
       name,
       kind !== 'bars' && categories.length > 0 ? (categories[x] ?? null) : toCell(x),
       kind === 'bars' ? (categories[y] ?? null) : toCell(y),
       ...(hasBounds ? [toCell(low), toCell(high)] : []),
       ...(hasShares ? [unansweredShare] : []),
       ...(hasOverloads ? [overloadedTrials] : []),
+      ...(hasUnknown ? [toCell(atLeast)] : []),
     ]);
   const rows = series.flatMap(({ name, points, published = [] }) => [
     ...rowsOf(toCsvName(name), points),
@@ -115,6 +134,7 @@ export function renderFigureCsv(figure: Figure): string {
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
   if (hasShares) header.push('Share of unanswered writes');
   if (hasOverloads) header.push('Overloaded trials');
+  if (hasUnknown) header.push('At least');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
 }

@@ -81,8 +81,8 @@ export function labelLowerBounds(
 ): TextMark[] {
   const bounds = series
     .flatMap(({ points }) => points)
-    .flatMap(({ x, atLeast, remark }) =>
-      remark === undefined || atLeast === undefined ? [] : { remark, x: plot.x(x), y: plot.y(atLeast) },
+    .flatMap(({ x, drawnAt, remark }) =>
+      remark === undefined || drawnAt === undefined ? [] : { remark, x: plot.x(x), y: plot.y(drawnAt) },
     );
   const taken = bounds.map(({ x, y }) => ({ from: x - 1, to: x + 1, y }));
   return bounds.toReversed().flatMap(({ remark, x, y }): TextMark[] => {

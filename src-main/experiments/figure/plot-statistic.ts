@@ -7,7 +7,7 @@ import type { GridPointResults } from '../model/results.ts';
 import { TRIAL_EVENTS } from '../model/trial-events.ts';
 import { countValues } from '../statistics/sample.ts';
 import { chooseParameterScale, chooseStatisticScale, type Axis } from './axis.ts';
-import { withUnit, type FigurePoint, type FigureSeries } from './figure.ts';
+import { getDrawnY, withUnit, type FigurePoint, type FigureSeries } from './figure.ts';
 import { addCaveats, type FigurePlot, type FigureSource, type PointSample } from './figure-source.ts';
 import { chooseXAxis, type GridParameter } from './grid-parameters.ts';
 import { formatPointValues, labelParameters } from './point-titles.ts';
@@ -41,7 +41,7 @@ export function plotStatistic(
     x: !isNumeric || xs.some((x) => x < 0) ? 'linear' : (choice.parameterScale ?? chooseParameterScale(xs)),
     y: isShare
       ? 'linear'
-      : (choice.measureScale ?? chooseStatisticScale(points.map(({ y, atLeast = y }) => atLeast))),
+      : (choice.measureScale ?? chooseStatisticScale(points.map((point) => getDrawnY(point)))),
   };
   const hasBreak =
     (scales.x === 'log' && xs.includes(0)) ||
@@ -95,7 +95,7 @@ function buildSeries(
     const found = point.figures[measure];
     const x = isByThroughput ? (point.figures[THROUGHPUT_AXIS]?.median ?? null) : getPosition(sample);
     if (countValues(sample.sample) === 0 || found === undefined || x === null) return [];
-    const plotted = { x, ...readStatistic(statistic, found, sample) };
+    const plotted = { x, gridPoint: point.point, ...readStatistic(statistic, found) };
     const { overload } = point;
     const remark =
       overload &&
@@ -116,6 +116,6 @@ function capOverloads(series: readonly FigureSeries[]): FigureSeries[] {
   const known = series.flatMap(({ points }) => points.map(({ y }) => y).filter(Number.isFinite));
   const cap = OVERLOAD_HEIGHT_MAX * Math.max(0, ...known) || Infinity;
   const limit = (point: FigurePoint): FigurePoint =>
-    point.remark === undefined ? point : { ...point, atLeast: Math.min(point.atLeast ?? cap, cap) };
+    point.remark === undefined ? point : { ...point, drawnAt: Math.min(point.atLeast ?? cap, cap) };
   return series.map((one) => ({ ...one, points: one.points.map(limit) }));
 }

@@ -1,6 +1,6 @@
 /** Draws the series of a figure: lines, steps, markers, error bars and boxes. */
 import type { PathMark, Position } from './drawing.ts';
-import type { FigurePoint, FigureSeries } from './figure.ts';
+import { getDrawnY, type FigurePoint, type FigureSeries } from './figure.ts';
 
 export interface FigurePalette {
   readonly ink: string;
@@ -24,6 +24,8 @@ type LinePen = Omit<Pen, 'palette'> & { readonly palette: Pick<FigurePalette, 'g
 
 /** Converts values to positions. */
 export interface Plot {
+  /** The position of the y axis. */
+  readonly left: number;
   x(value: number): number;
   y(value: number): number;
 }
@@ -116,12 +118,16 @@ export function drawStatistics(
 ): PathMark[] {
   const runs = splitAtUnknown(points, plot);
   const bars: PathMark[] = [];
-  for (const [at, { x: value, y, low = y, high = y, atLeast, remark, label }] of points.entries()) {
-    const x = plot.x(value);
+  for (const [at, point] of points.entries()) {
+    const { y, low = y, high = y, atLeast, remark, label } = point;
+    const x = plot.x(point.x);
     const before = points[at - 1];
-    if (atLeast !== undefined && remark !== undefined && isConnected && before && Number.isFinite(before.y))
-      bars.push({ ...drawCurve([toPosition(before, plot), [x, plot.y(atLeast)]], pen), dashes: [2, 2] });
-    if (atLeast !== undefined) bars.push(...drawLowerBound([x, plot.y(atLeast)], pen));
+    if (atLeast !== undefined) {
+      const bound: Position = [x, plot.y(getDrawnY(point))];
+      if (remark !== undefined && isConnected && before && Number.isFinite(before.y))
+        bars.push({ ...drawCurve([toPosition(before, plot), bound], pen), dashes: [2, 2] });
+      bars.push(...drawLowerBound(bound, pen));
+    }
     if (!Number.isFinite(y) || low === high || label !== undefined) continue;
     bars.push(drawLine(x, plot.y(low), x, plot.y(high), pen.stroke));
     for (const end of [low, high].filter(Number.isFinite))
@@ -181,18 +187,23 @@ export function listMarkerShares({ index }: Pick<Pen, 'index'>, count: number): 
 
 /** Draws a CDF with three markers. `count` is the number of series. */
 export function drawCdf(
-  { points, isInterpolated }: FigureSeries,
+  { points, isInterpolated, cutOff }: FigureSeries,
   plot: Plot,
   pen: Pen,
   count: number,
 ): PathMark[] {
-  if (points.length === 0) return [];
+  if (points.length === 0 && cutOff === undefined) return [];
   const markers = listMarkerShares(pen, count).flatMap((share) => {
     const point = points.find(({ y }) => y >= share);
     return point ? [drawMarker([plot.x(point.x), plot.y(isInterpolated ? point.y : share)], pen)] : [];
   });
   const line = isInterpolated ? points.map((point) => toPosition(point, plot)) : toSteps(points, plot, 'y');
-  return [drawCurve(line, pen), ...markers];
+  if (cutOff === undefined) return [drawCurve(line, pen), ...markers];
+  // A lower bound is no step: the curve stays level up to it, and ends in an arrow.
+  const [x, y] = [plot.x(cutOff), plot.y(points.at(-1)?.y ?? 0)];
+  const start: Position[] = line.length > 0 ? line : [[plot.left, y]];
+  const head = [-2.5, 0, 2.5].map((by): Position => [x - 1.5 * Math.abs(by), y + by]);
+  return [drawCurve([...start, [x, y]], pen), ...markers, { points: head, stroke: pen.stroke, width: 0.8 }];
 }
 
 /** Draws the outline of a histogram. If there are several, each has a marker on its highest bin. */

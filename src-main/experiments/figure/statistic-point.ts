@@ -2,27 +2,21 @@
 import { SHARE_STATISTIC } from '../model/figure-choice.ts';
 import type { MeasureStatistics } from '../model/results.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
-import { mean } from '../statistics/quantiles.ts';
-import { estimateQuantile, listLowestValues } from '../statistics/sample.ts';
-import type { PointSample } from './figure-source.ts';
 import type { FigurePoint } from './figure.ts';
 
 /** Only quantiles and shares have a confidence interval, because theirs holds for any distribution. */
-export function readStatistic(
-  statistic: string,
-  found: MeasureStatistics,
-  { sample, isComplete }: PointSample,
-): Omit<FigurePoint, 'x'> {
-  const orBound = (y: number | null, findBound: () => number): Omit<FigurePoint, 'x'> =>
-    y !== null && y < Infinity ? { y } : { y: Infinity, ...(isComplete && { atLeast: findBound() }) };
+export function readStatistic(statistic: string, found: MeasureStatistics): Omit<FigurePoint, 'x'> {
+  const orBound = (y: number | null, name: string): Omit<FigurePoint, 'x'> => {
+    const atLeast = found.atLeast?.[name];
+    return { y: y ?? Infinity, ...(atLeast !== undefined && { atLeast }) };
+  };
   if (statistic === SHARE_STATISTIC) return readShare(found);
-  if (statistic === 'mean') return orBound(found.mean, () => mean(listLowestValues(sample)));
-  if (statistic === 'max') return orBound(found.max, () => estimateQuantile(sample, 1).atLeast);
+  if (statistic === 'mean' || statistic === 'max') return orBound(found[statistic], statistic);
   const percent = statistic === 'median' ? 50 : Number(statistic.slice(1));
   const { [`p${percent}`]: y = found.median } = found.quantiles;
   const { from, to } = found.intervals[`p${percent}`] ?? { from: found.medianFrom, to: found.medianTo };
   return {
-    ...orBound(y, () => estimateQuantile(sample, percent / 100).atLeast),
+    ...orBound(y, `p${percent}`),
     low: from ?? -Infinity,
     high: to ?? Infinity,
   };

@@ -6,15 +6,21 @@ import { describeCondition } from './grid-point-names.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
 
-/** Says how many trials were checked for safety violations, and how many had one. */
-export function describeSafety(points: readonly CountedTrials[]): string {
+/**
+ * Says how many trials were checked for safety violations, and how many had one.
+ *
+ * @param ruleNames The violated rules, as a list.
+ */
+export function describeSafety(points: readonly CountedTrials[], ruleNames = ''): string {
   const sum = (field: Exclude<keyof CountedTrials, 'unmet'>): number =>
     points.reduce((total, point) => total + point[field], 0);
   const [checked, violated] = [sum('checked'), sum('violated')];
   if (checked === 0) return 'The trials were not checked for safety.';
   const trials = pluralizePlain(checked, 'checked trial');
   const verdict =
-    violated > 0 ? `Safety was violated in ${violated} of ${trials}.` : `No safety violation in ${trials}.`;
+    violated > 0
+      ? `Safety was violated in ${violated} of ${trials}${ruleNames && ` (${ruleNames})`}.`
+      : `No safety violation in ${trials}.`;
   const others = sum('trials') + sum('failed') - checked;
   return others === 0 ? verdict : `${verdict} Not checked: ${pluralizePlain(others, 'trial')}.`;
 }

@@ -110,6 +110,8 @@ export interface ExperimentPreview {
 export interface ExperimentRunSummary {
   readonly id: ResultsId;
   readonly title: string;
+  /** In a list: the settings in which it differs from other results with the same title. Absent if there are none. */
+  readonly distinction?: string;
   readonly engine: TrialEngine;
   /** The systems that ran, such as `etcd 3.5.16`. Absent if only the lab's own nodes ran. */
   readonly systems?: string;
@@ -162,7 +164,7 @@ export const OPEN_INTERVAL_NOTE = 'An interval has an open end if too few trials
 /**
  * A statistical comparison of the values at one grid point (parameter combination) with those at the
  * reference grid point. The p-values assume independent samples. Simulated samples are not independent,
- * because every grid point uses the same seeds, so their p-values are upper bounds.
+ * because every grid point uses the same seeds, so the evidence may be stronger than a p-value suggests.
  */
 export interface StatisticalComparison {
   /**
@@ -191,6 +193,10 @@ export interface StatisticalComparison {
 export interface MeasureStatistics {
   /** The number of trials that have a value or a lower bound of this measure. */
   readonly trials: number;
+  /** The number of those that have only a lower bound. */
+  readonly censored: number;
+  /** A lower bound of each quantile, of `max` and of `mean`, if those trials leave it null. Absent if there are none. */
+  readonly atLeast?: Readonly<Record<string, number>>;
   /** The requested quantiles, keyed `p10`, `p50` and so on. */
   readonly quantiles: Readonly<Record<string, number | null>>;
   /** The 95% confidence interval of each quantile. A bound is null if there are too few trials. */
@@ -255,11 +261,9 @@ interface QuantileCurve {
 
 /** How the trials of one grid point compare with the expectations of their scenario. */
 export interface TrialChecks {
-  /**
-   * The number of trials with a verdict on safety. It is 0 unless the scenario expects `noFinding` or no lost write.
-   */
+  /** The number of trials with a verdict on safety. */
   readonly checked: number;
-  /** The number of checked trials with an unexpected violation or a lost write. */
+  /** The number of checked trials with a violation or a lost write. */
   readonly violated: number;
   /** Each unmet expectation, with the number of trials that missed it, and what the first of them measured. */
   readonly unmet: readonly {
@@ -297,7 +301,7 @@ export interface GridPointResults extends TrialChecks {
   readonly censoredAt: number | null;
   /** The number of trials that produced no value for the primary measure. */
   readonly failed: number;
-  /** The reason why the first failed trial failed. */
+  /** The first failed step or unmet expectation of those trials. Null if they only had nothing to measure. */
   readonly failure: string | null;
   /** Present if trials did not sustain their load. All fields except `trials` describe the median one. */
   readonly overload?: GridPointOverload;
@@ -377,8 +381,10 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly names: Readonly<Record<string, string>>;
   /** The results of each grid point (parameter combination) that has at least one trial. */
   readonly points: readonly GridPointResults[];
-  /** What the experiment found, keyed by measure. The first sentence is the main finding. */
+  /** What the experiment found, keyed by measure. The first sentence is a violation of safety, or else the main finding. */
   readonly conclusions: Readonly<Record<string, readonly string[]>>;
+  /** Says how many trials were checked for safety, and with what result. */
+  readonly safety: string;
   /** The sentences of `conclusions` about the lab's own clients, which a figure must show too. */
   readonly clientNotes: Readonly<Record<string, readonly string[]>>;
   /** Keyed by measure. */
@@ -410,11 +416,8 @@ export interface GridPointTrials {
   readonly trials: readonly number[];
   /** The values, keyed by measure. Null if the trial produced none. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>;
-  /**
-   * The indexes of the trials that timed out. For these trials, the value of the primary measure is only a
-   * lower bound.
-   */
-  readonly open: readonly number[];
+  /** The indexes of the values that are only lower bounds, keyed by measure. */
+  readonly open: Readonly<Record<string, readonly number[]>>;
   /** The indexes of trials whose traces were kept. */
   readonly recorded: readonly number[];
   /** The total number of trials, which can exceed the number listed. */

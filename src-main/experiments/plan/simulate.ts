@@ -64,7 +64,7 @@ export async function simulate(
     const trials = batches.flatMap(({ numbers }) => numbers).length;
     await keepAwake(() =>
       runTrialPool(
-        { experiment: { ...first.experiment, points, measures: [measure] }, folder: '' },
+        { experiment: { ...first.experiment, points, measures: [measure], checkRules: false }, folder: '' },
         batches,
         Math.min(threads, Math.ceil(trials / THREAD_TRIALS_MIN)),
         take,

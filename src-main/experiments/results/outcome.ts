@@ -87,6 +87,7 @@ export function computeExperimentResults(
     names: experiment.names,
     points,
     conclusions: byMeasure('sentences'),
+    safety: builder.describeSafety(),
     clientNotes: byMeasure('clientNotes'),
     limits: byMeasure('limits'),
     realRuns: byMeasure('realRun'),

@@ -17,6 +17,7 @@ import { getTrialTracePath } from '../trials/trial.ts';
 import { switchExperimentSystem } from '../trials/trial-systems.ts';
 import { findExperimentOrigin } from './find-origin.ts';
 import { getResultsFolder, listResultIds } from './folders.ts';
+import { describeDistinction, listSettings } from './distinctions.ts';
 import { listMeasureSummaries, computeExperimentResults } from './outcome.ts';
 import { saveUserExperiment, loadExperimentByName } from './user-experiments.ts';
 import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
@@ -53,9 +54,10 @@ export const queryHandlers: QueryHandlers = {
   preview: (root, selection) =>
     previewSelection(loadExperimentByName(root, selection.name).experiment, selection),
   results: (root) =>
-    listResultIds(root)
-      .map((id) => summaryOfResults(root, id))
-      .sort((one, other) => other.startedAt.localeCompare(one.startedAt)),
+    addDistinctions(
+      root,
+      listResultIds(root).map((id) => summaryOfResults(root, id)),
+    ).sort((one, other) => other.startedAt.localeCompare(one.startedAt)),
   outcome: (root, { id, reference }) =>
     withResults(root, id, (results) => computeExperimentResults(results, id, reference)),
   trials: (root, { id, measures }) =>
@@ -130,6 +132,24 @@ function summaryOfResults(root: string, id: ResultsId): ExperimentRunSummary {
     const nothing = { engine: 'simulation', startedAt: '', done: 0, wanted: null, bytes: 0 } as const;
     return { id, title: id, ...nothing, state: 'refused', error: (error as Error).message };
   }
+}
+
+function addDistinctions(root: string, all: readonly ExperimentRunSummary[]): ExperimentRunSummary[] {
+  const readSettings = ({ id }: ExperimentRunSummary): string[] => {
+    try {
+      return withResults(root, id, listSettings);
+    } catch {
+      // Opening these results reports the error.
+      return [];
+    }
+  };
+  return [...Map.groupBy(all, ({ title }) => title).values()].flatMap((namesakes) => {
+    const settings = namesakes.length > 1 ? namesakes.map(readSettings) : [];
+    return namesakes.map((summary, at) => {
+      const distinction = describeDistinction(settings[at] ?? [], settings);
+      return distinction === '' ? summary : { ...summary, distinction };
+    });
+  });
 }
 
 function withResults<T>(root: string, id: ResultsId, look: (results: ExperimentResultsDatabase) => T): T {

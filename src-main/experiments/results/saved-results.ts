@@ -157,7 +157,6 @@ export class ExperimentResultsDatabase {
       .prepare('SELECT count(*) FROM trial WHERE point = ? AND trial <= ?')
       .pluck()
       .get(point, last) as number;
-    const [first = ''] = measures;
     const valuesOf = (measure: string): (number | null)[] =>
       some.map(({ readings }) => {
         const reading = readings[measure] ?? null;
@@ -169,7 +168,9 @@ export class ExperimentResultsDatabase {
       point,
       trials: some.map(({ number }) => number),
       values: Object.fromEntries(measures.map((measure) => [measure, valuesOf(measure)])),
-      open: positions(({ readings }) => typeof (readings[first] ?? 0) === 'object'),
+      open: Object.fromEntries(
+        measures.map((id) => [id, positions(({ readings }) => typeof (readings[id] ?? 0) === 'object')]),
+      ),
       recorded: positions(({ trace }) => trace !== null),
       total,
     };

@@ -110,7 +110,7 @@ export const experimentFieldsSchema = z.strictObject({
       'expected a mapping such as { fsync: disk sync time }',
     )
     .default({}),
-  /** Checks the safety rules in every trial, whatever the scenario expects. */
+  /** Whether every trial checks the safety rules. By default, only trials with many Raft groups do not. */
   checkRules: z.boolean('expected true or false').optional(),
   /** The quantiles to report, in percent. */
   quantiles: z

@@ -8,6 +8,7 @@ import { toCanonicalJson } from '../../text/records.ts';
 import type { ChangedFile } from '../model/results.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import { areEquivalentScenarios } from './scenario-texts.ts';
+import { checksRules } from './trial.ts';
 
 /**
  * Returns a hash of every input that a trial's results depend on. It excludes the number of trials and the
@@ -16,16 +17,17 @@ import { areEquivalentScenarios } from './scenario-texts.ts';
  * @param texts The scenario text of each grid point. Defaults to the experiment's own.
  */
 export function hashExperimentInputs(
-  { engine, seed, measures, points, disks, checkRules = false }: Experiment,
-  texts: readonly string[] = points.map(({ text }) => text),
+  experiment: Experiment,
+  texts: readonly string[] = experiment.points.map(({ text }) => text),
 ): string {
+  const { engine, seed, measures, points, disks } = experiment;
   return hashJson({
     engine,
     seed,
     measures,
     points: points.map(({ options, system }, at) => ({ text: texts[at], options, system })),
     disks: engine === 'process' && disks,
-    checkRules,
+    checkRules: points.map((point) => checksRules(experiment, point)),
   });
 }
 

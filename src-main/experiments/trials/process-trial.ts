@@ -1,15 +1,22 @@
 /** Runs one trial on its own cluster of real processes and computes the measures from its trace. */
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { toRunVerdict } from '../../checks/model/run-verdict.ts';
+import { checkTrace } from '../../checks/trace/check-trace.ts';
+import { ChildProcessReaper } from '../../processes/reaper.ts';
+import { addDiskFindings, countWriteLosses } from '../../scenarios/check-finished-run.ts';
+import { getSystem } from '../../systems/systems.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { MeasureCollector } from '../measures/measures.ts';
-import { evaluateProcessRun, recordScenario, runScenario } from '../../scenarios/run-scenario.ts';
+import { recordScenario, runScenario, type ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
+import { addRuleVerdicts, type TrialRuleVerdict } from './rule-checks.ts';
 import {
+  checksRules,
   getTrialGridPoint,
   getTrialTracePath,
   needsEvaluation,
@@ -75,27 +82,26 @@ async function attemptTrial(
       onSlept: () => slept.abort(),
       signal: AbortSignal.any([slept.signal, ...(signal ? [signal] : [])]),
     };
-    const outcome = await (needsEvaluation(point) || experiment.checkRules
-      ? runScenario(run)
-      : recordScenario(run));
+    const outcome = await (needsEvaluation(point) ? runScenario(run) : recordScenario(run));
     if (slept.signal.aborted) return undefined;
     if ('trace' in outcome && !outcome.trace.complete)
       throw new Error(
         `Trial ${key.number} cannot be measured, because its trace is incomplete. ${outcome.failure ?? ''}`,
       );
-    // An evaluation for this count does not replace the outcome, because it would add expectations to the trial.
-    let lost: number | null = null;
-    if (experiment.measures.includes('lostWrites'))
-      ({ lost } = ('operations' in outcome ? outcome : await evaluateProcessRun(run, outcome)).operations);
+    const isChecked = checksRules(experiment, point);
+    const check = isChecked || experiment.measures.includes('lostWrites') ? await checkTrial(run) : undefined;
     const readings = measure(
       traceFile,
       new MeasureCollector(experiment.measures, run.options),
       noise,
       outcome.failure,
-      lost,
+      check?.lost ?? null,
     );
     return {
-      ...toTrialResult(experiment, key, outcome, readings),
+      ...addRuleVerdicts(
+        toTrialResult(experiment, key, outcome, readings),
+        isChecked ? check?.rules : undefined,
+      ),
       trace,
       noise: { ...noise.read(), ...(repeatsAfterSleep > 0 && { repeatsAfterSleep }) },
     };
@@ -104,6 +110,27 @@ async function attemptTrial(
     throw error;
   } finally {
     disks.remove();
+  }
+}
+
+/** Checks the trace and the disks after the cluster has stopped, so that the check cannot disturb the trial. */
+async function checkTrial({
+  header,
+  traceFile,
+  folder,
+}: ScenarioRunOptions): Promise<{ rules: TrialRuleVerdict[]; lost: number | null }> {
+  const reaper = new ChildProcessReaper();
+  try {
+    const [audit = {}, check] = await Promise.all([
+      getSystem(header.system?.id).audit?.({ traceFile, folder }, reaper, { times: false }),
+      checkTrace(traceFile),
+    ]);
+    const verdict = addDiskFindings(toRunVerdict(check), audit, { ...check, durationNs: 0 });
+    // A rule that the system can never show is no doubt.
+    const rules = [...verdict.rules.filter((rule) => rule.verdict !== 'unknown'), ...verdict.doubts];
+    return { rules, lost: countWriteLosses(audit, verdict, check).lost };
+  } finally {
+    reaper.close();
   }
 }
 

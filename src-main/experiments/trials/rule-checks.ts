@@ -1,10 +1,15 @@
-/** The expectations that a trial missed. With `checkRules`, they include the safety rules that it violated. */
+/** The expectations that a trial missed. If it was checked, they include the safety rules that it violated. */
 import type { SafetyVerdict } from '../../scenarios/evaluate-scenario.ts';
 import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
 
 export interface UnmetExpectation extends Pick<ExpectationResult, 'text' | 'measured' | 'step'> {
   /** The id of the violated rule, if the entry stands for one. */
   readonly rule?: string;
+}
+
+export interface TrialRuleVerdict {
+  readonly id: string;
+  readonly verdict: SafetyVerdict;
 }
 
 interface CheckedTrial {
@@ -21,10 +26,12 @@ export function isSafetyRule(id: string): boolean {
   return id !== 'liveness';
 }
 
+/** @param rules Undefined if the trial was not checked. */
 export function addRuleVerdicts<Trial extends CheckedTrial>(
   trial: Trial,
-  rules: readonly { readonly id: string; readonly verdict: SafetyVerdict }[],
+  rules: readonly TrialRuleVerdict[] | undefined,
 ): Trial {
+  if (rules === undefined) return trial;
   const having = (wanted: SafetyVerdict): string[] =>
     rules.filter(({ id, verdict }) => verdict === wanted && isSafetyRule(id)).map(({ id }) => id);
   const worst = (['violated', 'unknown'] as const).find(

@@ -5,7 +5,6 @@ import { z } from 'zod';
 import { DEFAULT_PROFILE } from '../../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
-import { explainMissingMeasure } from '../measures/measures.ts';
 
 const namesSchema = z.object({
   cluster: z.object({
@@ -22,16 +21,6 @@ const namesSchema = z.object({
 /** Returns the profile, system, groups and planted bug that a scenario names, whether or not they still exist. */
 export function readScenarioNames(text: string): z.infer<typeof namesSchema> {
   return namesSchema.parse(parse(text));
-}
-
-/** True if the scenario lacks what the measure needs, such as a lost leader, so its trials are not expected to have a value. */
-export function isControlScenario(text: string, measure: string): boolean {
-  try {
-    return explainMissingMeasure(measure, readStoredScenario('scenario', text)) !== undefined;
-  } catch (error) {
-    if (error instanceof FileError) return false;
-    throw error;
-  }
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
+import { SimulatedRunChecker } from '../../checks/live/simulated-run-checker.ts';
 import { readQuorums } from '../../trace/model/elections/quorums.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
@@ -22,8 +22,10 @@ import {
 } from '../../scenarios/run-simulated.ts';
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
+import type { ExperimentGridPoint } from './grid-points.ts';
 import { addRuleVerdicts } from './rule-checks.ts';
 import {
+  checksRules,
   getTrialGridPoint,
   listFittingMeasures,
   needsEvaluation,
@@ -50,7 +52,7 @@ export async function runSimulatedTrial(
   const needsTrace =
     point.scenario.cluster.groups === undefined
       ? requiresTrace(listFittingMeasures(experiment, point))
-      : experiment.checkRules;
+      : checksRules(experiment, point);
   if (!needsTrace && !needsEvaluation(point)) return performTrial(experiment, key);
   return recordSimulatedTrial(experiment, key, undefined, scratch);
 }
@@ -66,21 +68,26 @@ export async function recordSimulatedTrial(
   scratch?: string,
 ): Promise<TrialResult> {
   const point = getTrialGridPoint(experiment, key);
-  const { checkRules } = experiment;
+  const hasGroups = point.scenario.cluster.groups !== undefined;
+  const isChecked = checksRules(experiment, point);
+  const isEvaluated = needsEvaluation(point) || (isChecked && hasGroups);
+  const checker = isChecked && !isEvaluated ? createChecker(point) : undefined;
   const measures = listFittingMeasures(experiment, point);
   const collector = new MeasureCollector(measures, point.options);
-  const onEvent = point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined;
+  const onEvent = hasGroups ? undefined : createFeed(collector, checker);
   const measure = async (run: SimulatedTrace): Promise<TrialResult> => {
-    const outcome = needsEvaluation(point) || checkRules ? await evaluateSimulatedRun(run) : run.performed;
+    const outcome = isEvaluated ? await evaluateSimulatedRun(run) : run.performed;
+    const rules = isChecked && 'rules' in outcome ? outcome.rules : checker?.finish(run.cluster.readDisks());
+    const toResult = (readings: TrialResult['readings']): TrialResult =>
+      addRuleVerdicts(toTrialResult(experiment, key, outcome, readings), rules);
     const { groups } = run.cluster;
-    if (groups)
-      return toTrialResult(experiment, key, outcome, readGroupMeasures(measures, groups, outcome.failure));
+    if (groups) return toResult(readGroupMeasures(measures, groups, outcome.failure));
     let lost: number | null = null;
     if (measures.includes('lostWrites'))
       ({ lost } = 'operations' in outcome ? outcome.operations : await countSimulatedLosses(run));
     const trace = openDatabase(run.traceFile, { readonly: true });
     try {
-      return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure, lost));
+      return toResult(collector.read(trace, outcome.failure, lost));
     } finally {
       trace.close();
     }
@@ -107,10 +114,22 @@ function readGroupMeasures(
   });
 }
 
-function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {
+function createChecker({ protocol, options }: ExperimentGridPoint): SimulatedRunChecker {
+  return new SimulatedRunChecker({
+    protocol,
+    clientSessions: options.clientSessions,
+    quorums: readQuorums(options),
+  });
+}
+
+function createFeed(
+  collector: MeasureCollector,
+  checker: SimulatedRunChecker | undefined,
+): (event: TraceEvent) => void {
   const { kinds } = collector;
   return (event) => {
     if (kinds.has(event.kind)) collector.feed(event);
+    checker?.feed(event);
   };
 }
 
@@ -122,13 +141,8 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const plan = { scenario, protocol, options, bug: scenario.bug, seed: getTrialSeed(experiment.seed, key) };
   const collector = new MeasureCollector(measures, options);
   const nodes = createInitialNodeIds(scenario.cluster.nodes);
-  const facts = { protocol, clientSessions: options.clientSessions, quorums: readQuorums(options) };
-  const checker = experiment.checkRules ? new IncrementalRunChecker(facts) : undefined;
-  const feed = createFeed(collector);
-  const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, (event) => {
-    feed(event);
-    if (checker?.wants(event)) checker.feed(event);
-  });
+  const checker = checksRules(experiment, point) ? createChecker(point) : undefined;
+  const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, createFeed(collector, checker));
   staged.cluster.disableHash();
   const { performed } = await staged.perform();
   const { groups } = staged.cluster;
@@ -136,10 +150,5 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
     ? readGroupMeasures(measures, groups, performed.failure)
     : collector.read(undefined, performed.failure);
   const result = { ...toTrialResult(experiment, key, performed, readings), simulatedMs: performed.overMs };
-  if (checker === undefined) return result;
-  checker.finish();
-  return addRuleVerdicts(
-    result,
-    checker.standings.map(({ rule, verdict }) => ({ id: rule, verdict })),
-  );
+  return addRuleVerdicts(result, checker?.finish(staged.cluster.readDisks()));
 }

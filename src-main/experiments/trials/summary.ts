@@ -14,6 +14,7 @@ import {
   countValues,
   estimateQuantile,
   listHighestValues,
+  listLowestValues,
   type Sample,
 } from '../statistics/sample.ts';
 import { computeDistanceToQuantiles } from '../statistics/sample-tests.ts';
@@ -80,6 +81,7 @@ export function summarizeGridPoint(
   const first = measures[0] ?? '';
   const primary = readSample(trials, first);
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
+  const [unmet] = without[0]?.unmet.filter(({ rule }) => rule === undefined).map(describeUnmet) ?? [];
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
     const sample = readSample(trials, id);
@@ -109,7 +111,7 @@ export function summarizeGridPoint(
     censored: primary.bounds.length,
     censoredAt: primary.bounds[0] ?? null,
     failed: without.length,
-    failure: without[0]?.failure ?? without[0]?.unmet.map(describeUnmet)[0] ?? null,
+    failure: without.find(({ failure }) => failure !== null)?.failure ?? unmet ?? null,
     ...countChecks(trials),
     ...summarizeOverload(trials),
     figures: Object.fromEntries(figures),
@@ -121,7 +123,7 @@ export function summarizeGridPoint(
   };
 }
 
-function countChecks(trials: readonly TrialResult[]): TrialChecks {
+export function countChecks(trials: readonly TrialResult[]): TrialChecks {
   const count = (verdict: TrialResult['safety']): number =>
     trials.filter(({ safety }) => safety === verdict).length;
   const misses = new Map<string, { firstTrial: number; measured: string; numbers: Set<number> }>();
@@ -151,6 +153,8 @@ function computeStatistics(
   const values = listHighestValues(sample);
   return {
     trials: values.length,
+    censored: sample.bounds.length,
+    ...(sample.bounds.length > 0 && { atLeast: findLowerBounds(sample, quantiles) }),
     quantiles: Object.fromEntries(estimates.map(([name, { value }]) => [name, value])),
     intervals: Object.fromEntries(estimates.map(([name, { from, to }]) => [name, { from, to }])),
     max: known(values.at(-1) ?? Number.NaN),
@@ -159,6 +163,15 @@ function computeStatistics(
     medianFrom: median.from,
     medianTo: median.to,
   };
+}
+
+function findLowerBounds(sample: Sample, quantiles: readonly number[]): Record<string, number> {
+  const lowest = listLowestValues(sample);
+  const unknown = [50, ...quantiles].flatMap((percent) => {
+    const { value, atLeast } = estimateQuantile(sample, percent / 100);
+    return value === Infinity ? [[`p${percent}`, atLeast] as const] : [];
+  });
+  return { ...Object.fromEntries(unknown), max: lowest.at(-1) ?? 0, mean: mean(lowest) };
 }
 
 function known(value: number): number | null {

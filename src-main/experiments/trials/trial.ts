@@ -8,7 +8,7 @@ import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
-import { addRuleVerdicts, type UnmetExpectation } from './rule-checks.ts';
+import type { UnmetExpectation } from './rule-checks.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
@@ -35,6 +35,13 @@ export interface TrialResult extends TrialKey {
   readonly trace: string | null;
   /** The index of the shard that ran the trial, and its machine as JSON. Set only while merging shards. */
   readonly origin?: { readonly shard: number; readonly machine: string } | undefined;
+}
+
+/** True if a step failed. A wait that timed out is no failure if it left a lower bound, and the primary measure has a value. */
+export function hasFailedStep({ failure, readings }: TrialResult, primary: string): boolean {
+  if (failure === null) return false;
+  const hasBound = Object.values(readings).some((reading) => typeof (reading ?? 0) === 'object');
+  return !hasBound || (readings[primary] ?? null) === null;
 }
 
 /** Returns a trial's seed. It depends on the trial number, but not on the parameter values. */
@@ -71,6 +78,11 @@ export function needsEvaluation(point: ExperimentGridPoint): boolean {
   return point.scenario.expect.some((one) => isWholeRunExpectation(one) && appliesToRun(one, point));
 }
 
+/** True if the grid point's trials check the safety rules. Many Raft groups need a trace for that, so they must ask for it. */
+export function checksRules({ checkRules }: Experiment, { scenario }: ExperimentGridPoint): boolean {
+  return checkRules ?? scenario.cluster.groups === undefined;
+}
+
 /** Returns what a trial with a trace runs, on either engine. */
 export function planTrial(experiment: Experiment, key: TrialKey): ScenarioRunPlan {
   const setup = getTrialGridPoint(experiment, key);
@@ -99,7 +111,7 @@ export function toTrialResult(
   const unfit: Record<string, MeasuredValue> = {};
   for (const id of experiment.measures)
     if (!fitsGroups(id, scenario)) Object.assign(unfit, { [id]: null, [getUndefinedMarker(id)]: 1 });
-  const result: TrialResult = {
+  return {
     ...key,
     seed: getTrialSeed(experiment.seed, key),
     readings: { ...readings, ...unfit },
@@ -109,5 +121,4 @@ export function toTrialResult(
     noise: null,
     trace: null,
   };
-  return experiment.checkRules && 'rules' in outcome ? addRuleVerdicts(result, outcome.rules) : result;
 }

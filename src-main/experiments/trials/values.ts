@@ -1,5 +1,6 @@
 /** Reads the values of one measure from trials. */
 import { LATENCY_MEASURES, OPERATION_VALUES } from '../measures/latency-measures.ts';
+import { isCensoredMeasure } from '../model/lower-bounds.ts';
 import type { MeasureStatistics } from '../model/results.ts';
 import { mean } from '../statistics/quantiles.ts';
 import { createSample, listLowestValues, type Sample } from '../statistics/sample.ts';
@@ -11,7 +12,7 @@ export function readSample(trials: readonly TrialResult[], measure: string): Sam
   return createSample(
     values.filter((value) => typeof value === 'number'),
     values.filter((value) => typeof value === 'object').map(({ atLeast }) => atLeast),
-    !LATENCY_MEASURES.has(measure),
+    isCensoredMeasure(measure),
   );
 }
 

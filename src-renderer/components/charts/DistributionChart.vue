@@ -36,7 +36,7 @@ const curveNames = computed(() =>
   curves.value.map(({ label, isInterpolated }) => (props.isLabelled && !isInterpolated ? label : null)),
 );
 const xAxis = computed(() => {
-  const values = curves.value.flatMap(({ points }) => points.map(({ x }) => x));
+  const values = curves.value.flatMap(({ points, cutOff }) => points.map(({ x }) => x).concat(cutOff ?? []));
   return createValueAxis(look.value, values, props.unit, props.chart.scales?.x);
 });
 
@@ -51,13 +51,23 @@ function toPlaces(points: readonly FigurePoint[], key: 'y' | 'low' | 'high'): { 
   return places.map(({ x }, at) => ({ x, y: places[Math.min(at, places.length - 2)]?.y ?? 0 }));
 }
 
-function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: number): ChartDataset<'line'> {
+/** A lower bound is no step: the curve stays level up to it. */
+function extendToCutOff({ points, cutOff }: ChartSeries): { x: number; y: number }[] {
+  const places = toPlaces(points, 'y');
+  if (cutOff === undefined) return places;
+  const start = places.length > 0 ? places : [{ x: Number(xAxis.value.min ?? 0), y: 0 }];
+  return [...start, { x: cutOff, y: places.at(-1)?.y ?? 0 }];
+}
+
+function toCurve(series: ChartSeries, at: number): ChartDataset<'line'> {
+  const { label, colour, points, isInterpolated, cutOff } = series;
+  const data = extendToCutOff(series);
   const { scale } = look.value;
   const isSeries = at < props.chart.series.length;
   const dashes = props.hasPens && isSeries ? getSeriesDashes(at) : [];
   return {
     label,
-    data: toPlaces(points, 'y'),
+    data,
     borderColor: colour,
     backgroundColor: isCdf.value ? colour : `${colour}26`,
     fill: !isCdf.value,
@@ -66,6 +76,12 @@ function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: num
     borderDash: dashes.map((length) => 2 * scale * length),
     pointRadius: 0,
     pointHitRadius: 6,
+    ...(cutOff !== undefined && {
+      pointRadius: data.map((_, index) => (index === data.length - 1 ? 5 * scale : 0)),
+      pointStyle: 'triangle',
+      pointRotation: 90,
+      clip: false,
+    }),
   };
 }
 

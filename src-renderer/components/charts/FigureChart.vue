@@ -6,7 +6,13 @@ import type { Figure } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 
 /** Shows a figure as a chart that fills its container, in the colours of the theme, without its title and note. */
-const props = defineProps<{ figure: Figure; label: string }>();
+const props = defineProps<{
+  figure: Figure;
+  label: string;
+  /** If set, each marker of a grid point is a button with this name. */
+  namePoint?: (gridPoint: number) => string;
+}>();
+const emit = defineEmits<{ choose: [gridPoint: number] }>();
 const appearance = useAppearanceStore();
 const { width, height } = useElementSize(useTemplateRef<HTMLElement>('box'));
 /** At this scale, the smallest text of a figure is 12 px high. */
@@ -43,5 +49,17 @@ const drawing = computed(() => {
       <path v-for="(path, at) in drawing.paths" :key="at" v-bind="toSvgPath(path)" />
       <text v-for="(text, at) in drawing.texts" :key="at" v-bind="toSvgText(text)">{{ text.text }}</text>
     </svg>
+    <template v-if="width > 0 && namePoint">
+      <button
+        v-for="{ gridPoint, at: [x, y] } in drawing.targets"
+        :key="gridPoint"
+        type="button"
+        class="absolute size-6 -translate-1/2 cursor-pointer rounded-full border-accent hover:border-2"
+        :style="{ left: `${(100 * x) / drawing.width}%`, top: `${(100 * y) / drawing.height}%` }"
+        :aria-label="namePoint(gridPoint)"
+        :title="namePoint(gridPoint)"
+        @click="emit('choose', gridPoint)"
+      ></button>
+    </template>
   </div>
 </template>

@@ -1,14 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import {
-  formatMeasureAmount,
-  formatPointValues,
-  formatUnansweredShare,
-  TRIAL_EVENTS,
-} from '../../../src-main/api/index.ts';
+import { formatPointValues, formatUnansweredShare, TRIAL_EVENTS } from '../../../src-main/api/index.ts';
 import type { GridPointResults, MeasureTitleAndUnit } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentFigureStore } from './figure/figure-store.ts';
+import { formatStatistic } from './grid-points.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 
@@ -26,16 +22,21 @@ interface Column {
 
 /** Every measure has its median, and the selected one also has its highest quantile. */
 function listColumns({ id, unit, latency }: MeasureTitleAndUnit): Column[] {
-  const format = (value: number | null = null): string =>
-    value === null ? '–' : formatMeasureAmount(value, unit === 'count' ? '' : unit);
+  const format = (value: number | null | undefined, atLeast: number | undefined): string =>
+    formatStatistic(value, atLeast, unit === 'count' ? '' : unit);
   const readMedian = ({ figures, overload }: GridPointResults): string =>
-    latency && overload && figures[id]?.median === null ? 'not sustained' : format(figures[id]?.median);
+    latency && overload && figures[id]?.median === null
+      ? 'not sustained'
+      : format(figures[id]?.median, figures[id]?.atLeast?.['p50']);
   const readAffected = ({ figures: { [id]: found } }: GridPointResults): string =>
     found?.trials ? `${found.affected} of ${found.trials}` : '–';
   const columns: Column[] = [{ heading: 'p50', read: readMedian }];
   const high = `p${last.value}`;
   if (id === store.measure && last.value)
-    columns.push({ heading: high, read: ({ figures }) => format(figures[id]?.quantiles[high]) });
+    columns.push({
+      heading: high,
+      read: ({ figures }) => format(figures[id]?.quantiles[high], figures[id]?.atLeast?.[high]),
+    });
   if (id === store.measure && latency)
     columns.push({
       heading: 'unanswered',

@@ -4,12 +4,9 @@ import { formatPointValues } from '../../../src-main/api/index.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 
-/**
- * Reports how many trials produced no value for the experiment's main metric, and why the first of them
- * failed.
- */
+/** Reports the trials that have no value because they failed. The conclusion describes those with nothing to measure. */
 const store = useExperimentResultsStore();
-const failed = computed(() => store.points.filter((point) => point.failed > 0));
+const failed = computed(() => store.points.filter((point) => point.failure !== null));
 const text = computed(() => {
   const sum = (amounts: number[]): number => amounts.reduce((one, other) => one + other, 0);
   const showed = sum(store.points.map(({ trials }) => trials));
@@ -27,6 +24,6 @@ const where = computed(() => {
 <template>
   <p v-if="failed[0]" class="mt-2 border-l-2 border-fault pl-3" role="status">
     <span class="font-semibold text-fault">{{ text }}</span>
-    <template v-if="failed[0].failure"> First failure{{ where }}: {{ failed[0].failure }} </template>
+    First failure{{ where }}: {{ failed[0].failure }}
   </p>
 </template>

@@ -43,11 +43,16 @@ const conclusion = computed(() => store.outcome?.conclusions[store.measure] ?? [
 const named = computed(() =>
   store.points.map((point) => ({ ...point, labels: renameLabels(point.labels, store.outcome?.names ?? {}) })),
 );
+const isUnsafe = computed(() => store.points.some(({ violated }) => violated > 0));
+const hasUnchecked = computed(() =>
+  store.points.some(({ checked, trials, failed }) => checked < trials + failed),
+);
 const remarks = computed(() =>
   [
     ...conclusion.value.slice(1),
     describeUnanswered(named.value, store.measured, describeGridPoint),
     describeSplitRates(named.value),
+    hasUnchecked.value && !isUnsafe.value && store.outcome?.safety,
   ]
     .filter(Boolean)
     .join(' '),
@@ -61,12 +66,16 @@ const repeats = computed(() =>
   ),
 );
 
-async function showTrial(point: number, value: number): Promise<void> {
-  store.chooseNearestTrial(point, value);
+/** Shows the trials of a configuration. With a value, only the nearest trial is selected. */
+async function showTrial(point: number, value?: number): Promise<void> {
+  if (value === undefined) store.choose(point);
+  else store.chooseNearestTrial(point, value);
   showsStatistics.value = true;
   showsTrials.value = true;
   await nextTick();
   trials.value?.$el.scrollIntoView({ block: 'nearest' });
+  // The keyboard continues from the trials, which may be far below the chart.
+  trials.value?.$el.querySelector('button')?.focus({ preventScroll: true });
 }
 </script>
 
@@ -76,7 +85,11 @@ async function showTrial(point: number, value: number): Promise<void> {
     {{ store.outcome.state === 'running' ? 'The first trials are running.' : 'No trial has finished.' }}
   </p>
   <template v-else-if="store.outcome">
-    <h2 class="mb-1 min-h-7 text-[1.1875rem] leading-7 font-semibold tracking-tight" data-testid="conclusion">
+    <h2
+      class="mb-1 min-h-7 text-[1.1875rem] leading-7 font-semibold tracking-tight"
+      :class="isUnsafe && 'text-fault'"
+      data-testid="conclusion"
+    >
       {{ conclusion[0] }}
     </h2>
     <p v-if="remarks" class="mb-1 text-t2" data-testid="remarks">{{ remarks }}</p>

@@ -25,8 +25,8 @@ import { buildStatisticsTable } from './statistics-table.ts';
 
 /** The main chart of an experiment, or its table. */
 defineProps<{ results: ExperimentResults; asTable: boolean }>();
-/** The user has clicked near `value` on the curve or box of a configuration. */
-const emit = defineEmits<{ choose: [point: number, value: number] }>();
+/** The user has chosen a configuration, or has clicked near `value` on its curve or box. */
+const emit = defineEmits<{ choose: [point: number, value?: number] }>();
 const store = useExperimentResultsStore();
 const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
@@ -99,9 +99,13 @@ function chooseValue(at: number, value: number): void {
 function chooseBox(at: number, outlier: number | null): void {
   const row = boxes.value[at];
   if (!row) return;
-  const value = outlier === null ? undefined : row.box.outliers[outlier];
-  if (value === undefined) store.choose(row.point);
-  else emit('choose', row.point, value);
+  emit('choose', row.point, outlier === null ? undefined : row.box.outliers[outlier]);
+}
+function namePoint(index: number): string {
+  const point = store.points.find((one) => one.point === index);
+  return point && store.points.length > 1
+    ? `Show the trials of ${formatPointValues(point)}`
+    : 'Show the trials';
 }
 </script>
 
@@ -112,13 +116,15 @@ function chooseBox(at: number, outlier: number | null): void {
       <ChartDataTable
         class="min-h-0 flex-1"
         :label="title"
-        :table="buildStatisticsTable(results, store.measure, store.choose)"
+        :table="buildStatisticsTable(results, store.measure, (point) => emit('choose', point))"
       />
     </template>
     <FigureChart
       v-else-if="figure?.kind === 'parameter'"
       :figure="figure"
       :label="`${figure.yLabel}${figure.xLabel && ` against ${figure.xLabel}`}. ${figure.note} The table view lists the values.`"
+      :name-point="namePoint"
+      @choose="emit('choose', $event)"
     />
     <template v-else>
       <p class="pt-1 text-t2">{{ heading }}</p>

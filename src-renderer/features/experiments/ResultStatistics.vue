@@ -4,13 +4,13 @@ import {
   formatPointValues,
   formatPercent,
   PREDICTED_SPLIT_VOTE_RATE_INFO,
-  formatMeasureAmount,
+  labelLowerBounds,
 } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
 import ConfidenceNote from './ConfidenceNote.vue';
 import ConfigurationsTable from './ConfigurationsTable.vue';
-import { rateToHeading } from './grid-points.ts';
+import { formatStatistic, rateToHeading } from './grid-points.ts';
 import NoiseNote from './NoiseNote.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import PointComparisons from './PointComparisons.vue';
@@ -24,9 +24,9 @@ const figures = computed(() => {
   const point = store.focus;
   if (!point || !store.outcome) return [];
   const found = point.figures[store.measure];
-  const figure = (name: string, value: number | null | undefined) => ({
+  const figure = (name: string, value: number | null | undefined, key = name) => ({
     name,
-    value: value === null || value === undefined ? '–' : formatMeasureAmount(value, store.unit),
+    value: formatStatistic(value, found?.atLeast?.[key], store.unit),
     go: typeof value === 'number' && name !== 'mean' ? () => emit('choose', point.point, value) : undefined,
   });
   const { [PREDICTED_SPLIT_VOTE_RATE_INFO.rate]: _, ...rates } = point.rates;
@@ -35,7 +35,8 @@ const figures = computed(() => {
     {
       ...figure(
         store.points.length > 1 ? `median, ${formatPointValues(point)}` : 'median',
-        found?.quantiles['p50'],
+        found?.median,
+        'p50',
       ),
       ...(loose === null
         ? {}
@@ -47,7 +48,7 @@ const figures = computed(() => {
     ...store.outcome.quantiles
       .filter((one) => one > 50)
       .map((one) => figure(`p${one}`, found?.quantiles[`p${one}`])),
-    figure(store.unit === 'ms' ? 'longest' : 'highest', found?.max),
+    figure(store.unit === 'ms' ? 'longest' : 'highest', found?.max, 'max'),
     figure('mean', found?.mean),
     ...(found?.latencyParts
       ? [
@@ -59,12 +60,12 @@ const figures = computed(() => {
       name: rateToHeading(rate),
       value: formatPercent(share),
     })),
-    ...(point.censored > 0
+    ...(found?.censored
       ? [
           {
-            name: store.openLabel,
-            value: formatCount(point.censored),
-            note: `of ${formatCount(point.trials)}`,
+            name: labelLowerBounds(store.measure),
+            value: formatCount(found.censored),
+            note: `of ${formatCount(found.trials)}`,
           },
         ]
       : []),

@@ -45,10 +45,11 @@ function trials({ id, done, wanted }: ExperimentRunSummary): string {
             <button
               v-if="row.state !== 'refused'"
               type="button"
-              class="block max-w-full cursor-pointer truncate text-left text-accent hover:underline"
+              class="group block max-w-full cursor-pointer text-left whitespace-normal wrap-anywhere"
               @click="experiments.openId = row.id"
             >
-              {{ row.title }}
+              <span class="text-accent group-hover:underline">{{ row.title }}</span>
+              <span v-if="row.distinction" class="block text-t2">{{ row.distinction }}</span>
             </button>
             <span v-else class="block truncate" :title="row.error ?? ''">{{ row.id }}: {{ row.error }}</span>
           </td>

@@ -78,7 +78,7 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
       <li v-for="row in listed" :key="row.trial" class="flex min-h-7 items-center gap-2">
         <span class="mono w-18 text-t2">trial {{ row.trial }}</span>
         <span class="mono min-w-20 text-right"
-          >{{ row.open ? '> ' : ''
+          >{{ row.open ? '≥ ' : ''
           }}{{ row.value === null ? '–' : formatMeasureAmount(row.value, store.unit) }}</span
         >
         <span class="min-w-0 flex-1 truncate pl-4 text-t2" :title="sumOf(row.parts)">{{

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeCondition, formatMeasureAmount, renameLabels } from '../../../src-main/api/index.ts';
+import {
+  describeCondition,
+  formatMeasureAmount,
+  isCensoredMeasure,
+  renameLabels,
+} from '../../../src-main/api/index.ts';
 import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 
@@ -14,7 +19,7 @@ const slowest = computed(() => {
   const parts = [
     store.unit === 'ms' ? 'Slowest trial' : 'Trial with the highest value',
     isOfAll ? ': ' : ' among those loaded: ',
-    row.open ? (store.measured?.latency ? 'at least ' : 'timed out at ') : '',
+    row.open ? (isCensoredMeasure(store.measure) ? 'timed out at ' : 'at least ') : '',
     formatMeasureAmount(value, store.unit),
     store.points.length > 1 ? ` ${describeCondition({ labels })}` : '',
     votes > 0 ? `, after ${formatSplitVotes(votes)}` : '',

@@ -5,6 +5,7 @@ import {
   withUnit,
   formatMeasureAmount,
   formatMeasureValue,
+  isCensoredMeasure,
 } from '../../../src-main/api/index.ts';
 import type { ChartDescription } from '../../../src-main/explain/charts/chart-description.ts';
 import { needsLinearAxis } from '../../../src-main/explain/charts/curves.ts';
@@ -45,11 +46,11 @@ const hasMeasure = (measure: string): boolean =>
 const hasPhases = computed(() => hasMeasure('detection') && hasMeasure('campaign'));
 const split = computed(() => store.selected.slice(0, BARS_MAX).sort((one, other) => one.trial - other.trial));
 const tips = computed(() =>
-  split.value.map(({ trial, value, parts }) => {
+  split.value.map(({ trial, value, open, parts }) => {
     const votes = parts['splitVotes'] ?? 0;
     return {
       title: `trial ${trial}`,
-      sum: `${formatMeasureAmount(value ?? 0, store.unit)}${votes > 0 ? `, ${formatSplitVotes(votes)}` : ''}`,
+      sum: `${open ? '≥ ' : ''}${formatMeasureAmount(value ?? 0, store.unit)}${votes > 0 ? `, ${formatSplitVotes(votes)}` : ''}`,
     };
   }),
 );
@@ -70,7 +71,7 @@ const trialsChart = computed((): ChartDescription => {
     series: dots.value.some(({ open }) => open)
       ? [
           toSeries('completed', false),
-          toSeries(store.measured?.latency ? 'lower bound' : 'timed out (lower bound)', true),
+          toSeries(isCensoredMeasure(store.measure) ? 'timed out (lower bound)' : 'lower bound', true),
         ]
       : [toSeries('', false)],
     allowsLogScale: true,
@@ -114,8 +115,10 @@ const table = computed<ChartTable>(() => {
     rows: store.selected.map((row) => ({
       cells: [
         row.trial,
-        row.value,
-        ...others.map((part) => row.parts[part] ?? null),
+        ...[store.measure, ...others].map((part) => {
+          const value = row.parts[part] ?? null;
+          return value !== null && row.openParts.includes(part) ? { atLeast: value } : value;
+        }),
         row.open ? 'yes' : 'no',
       ],
       go: () => open(row.trial),

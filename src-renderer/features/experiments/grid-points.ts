@@ -1,5 +1,5 @@
 /** Helpers for displaying and selecting an experiment's grid points (parameter combinations) and trials. */
-import { RAFT_VOCABULARY, VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
+import { formatMeasureAmount, RAFT_VOCABULARY, VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
 import type { GridPointResults, GridPointTrials } from '../../../src-main/api/index.ts';
 import { isInChartSelection } from '../../components/charts/brush.ts';
 import type { ChartSelection } from '../../components/charts/brush.ts';
@@ -11,6 +11,16 @@ import type { ChartSelection } from '../../components/charts/brush.ts';
 export function formatGridPointName({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
+}
+
+/** Formats a statistic, or its lower bound if it is unknown. */
+export function formatStatistic(
+  value: number | null | undefined,
+  atLeast: number | undefined,
+  unit: string,
+): string {
+  if (typeof value === 'number') return formatMeasureAmount(value, unit);
+  return atLeast === undefined ? '–' : `≥ ${formatMeasureAmount(atLeast, unit)}`;
 }
 
 /** The headings for ids that would be misleading as words. */
@@ -35,20 +45,23 @@ export interface TrialRow {
   readonly trial: number;
   /** The value of the selected measure, or null if the trial produced none. */
   readonly value: number | null;
-  /** True if the trial timed out, so that its value is a lower bound. */
+  /** True if that value is only a lower bound. */
   readonly open: boolean;
+  /** The loaded measures whose values are only lower bounds. */
+  readonly openParts: readonly string[];
   readonly recorded: boolean;
   readonly parts: Readonly<Record<string, number | null>>;
 }
 
 /** Converts the trials of one experiment configuration into table rows, ordered by trial number. */
 export function buildTrialRows(trials: GridPointTrials, measure: string): TrialRow[] {
-  const open = new Set(trials.open);
+  const open = new Map(Object.entries(trials.open).map(([id, indexes]) => [id, new Set(indexes)]));
   const recorded = new Set(trials.recorded);
   return trials.trials.map((trial, at) => ({
     trial,
     value: trials.values[measure]?.[at] ?? null,
-    open: open.has(at),
+    open: open.get(measure)?.has(at) ?? false,
+    openParts: [...open.keys()].filter((id) => open.get(id)?.has(at)),
     recorded: recorded.has(at),
     parts: Object.fromEntries(
       Object.entries(trials.values).map(([name, values]) => [name, values[at] ?? null]),

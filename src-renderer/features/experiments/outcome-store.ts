@@ -74,8 +74,6 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   /** Published curves and the requested precision apply only to the first measure. */
   const isFirstMeasure = computed(() => measure.value === outcome.value?.measures[0]?.id);
   const measureTitle = computed(() => measured.value?.title ?? measure.value);
-  /** Names the trials whose value is only a lower bound. */
-  const openLabel = computed(() => (measured.value?.latency ? 'lower bound only' : 'timed out'));
   /** The unit of the selected measure. Empty for a count. */
   const unit = computed(() => {
     const found = measured.value?.unit ?? 'ms';
@@ -253,7 +251,6 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     reference,
     measured,
     measureTitle,
-    openLabel,
     isFirstMeasure,
     unit,
     points,

@@ -5,12 +5,13 @@ import {
   formatPValue,
   formatSystems,
   formatUnansweredShare,
+  labelLowerBounds,
   labelParameters,
   TRIAL_EVENTS,
   type ExperimentResults,
 } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
-import type { ChartTable } from '../../components/charts/chart-table.ts';
+import type { ChartTable, TableCell } from '../../components/charts/chart-table.ts';
 import { formatGridPointName, nameColumn } from './grid-points.ts';
 
 /** Builds the table of the main chart, with the statistics of one measure in each configuration. */
@@ -53,7 +54,7 @@ export function buildStatisticsTable(
             { name: `max CDF gap to ${than}`, read: (share: number) => share.toFixed(3) },
             { name: 'p (Kolmogorov–Smirnov)', read: formatPValue },
           ]),
-      { name: 'timed out', read: formatCount },
+      { name: 'timed out', heading: labelLowerBounds(measure), read: formatCount },
       { name: 'timer delay (ms)' },
       ...(hasSystems ? [{ name: 'ran on' }] : []),
       ...(latency ? [{ name: `unanswered ${latency.of}s`, read: formatUnansweredShare }] : []),
@@ -70,20 +71,24 @@ export function buildStatisticsTable(
     rows: points.map((point) => {
       const found = point.figures[measure];
       const { larger = null, largerP = null, distance = null, distanceP = null } = found?.comparison ?? {};
+      const orBound = (name: string, value: number | null = null): TableCell => {
+        const atLeast = found?.atLeast?.[name];
+        return atLeast === undefined ? value : { atLeast };
+      };
       return {
         cells: [
           formatGridPointName(point),
-          point.trials,
+          found?.trials ?? 0,
           ...quantiles.flatMap((one) => {
             const { from = null, to = null } = found?.intervals[`p${one}`] ?? {};
-            return [found?.quantiles[`p${one}`] ?? null, from, to];
+            return [orBound(`p${one}`, found?.quantiles[`p${one}`]), from, to];
           }),
-          found?.max ?? null,
-          found?.mean ?? null,
+          orBound('max', found?.max),
+          orBound('mean', found?.mean),
           ...names.map((name) => point.rates[name] ?? null),
           point.ksDistance,
           ...(reference === undefined ? [] : [larger, largerP, distance, distanceP]),
-          point.censored,
+          found?.censored ?? 0,
           point.noise?.timerLateMsP50 ?? null,
           ...(hasSystems ? [formatSystems([point.system])] : []),
           ...(latency ? [found?.unansweredShare ?? null] : []),

@@ -4,7 +4,7 @@ import {
   UNANSWERED_SHARE,
   type ExperimentResults,
 } from '../../../src-main/api/index.ts';
-import type { ChartTable } from '../../components/charts/chart-table.ts';
+import type { ChartTable, TableCell } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 
@@ -28,7 +28,7 @@ export async function buildTrialsTable(
     ...[...new Set(shares)].map((id) => ({ id, unit: 'count' })),
   ];
   const hasSystems = outcome?.systems !== undefined;
-  const rows = new Map<string, { cells: (string | number | null)[] }>();
+  const rows = new Map<string, { cells: TableCell[] }>();
   for (let from = 0; from < measures.length; from += MEASURES_MAX) {
     const asked = measures.slice(from, from + MEASURES_MAX).map(({ id }) => id);
     const { points } = await bridge.call('experimentTrials', {
@@ -41,7 +41,7 @@ export async function buildTrialsTable(
           `Only the first ${formatCount(trials.length)} of ${formatCount(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
         );
       const { labels = {}, system } = outcome?.points.find((one) => one.point === point) ?? {};
-      const givenUp = new Set(open);
+      const bounds = asked.map((measure) => new Set(open[measure]));
       for (const [at, trial] of trials.entries()) {
         const key = `${point} ${trial}`;
         const row = rows.get(key) ?? {
@@ -49,10 +49,13 @@ export async function buildTrialsTable(
             ...parameters.map((name) => String(labels[name] ?? '')),
             ...(hasSystems ? [formatSystems([system])] : []),
             trial,
-            givenUp.has(at) ? 'yes' : 'no',
+            bounds[0]?.has(at) ? 'yes' : 'no',
           ],
         };
-        row.cells.push(...asked.map((measure) => values[measure]?.[at] ?? null));
+        for (const [column, measure] of asked.entries()) {
+          const value = values[measure]?.[at] ?? null;
+          row.cells.push(value !== null && bounds[column]?.has(at) ? { atLeast: value } : value);
+        }
         rows.set(key, row);
       }
     }

@@ -39,6 +39,21 @@ inAnyWindow('a question', (open) => {
     await form.getByLabel('Trials for each point').fill('2');
     await form.getByRole('button', { name: 'Run' }).click();
     await page.getByTestId('conclusion').getByText('two followers are delayed').waitFor(WAIT);
+
+    await form.getByLabel('Nodes', { exact: true }).fill('7');
+    await form.getByRole('button', { name: 'Run' }).click();
+    await page.getByText('This answers an earlier question').waitFor({ state: 'detached', ...WAIT });
+    const configuration = page.getByRole('combobox', { name: 'Configuration' }).locator(':checked');
+    await page.getByRole('button', { name: /^Show the trials of two followers/ }).press('Enter', WAIT);
+    await expect.poll(() => configuration.innerText()).toContain('two followers');
+    await page.getByRole('button', { name: /^Show the trials of one follower/ }).click();
+    await expect.poll(() => configuration.innerText()).toContain('one follower');
+
+    await form.getByLabel('Measure').selectOption('throughput');
+    await page.reload();
+    await form.getByText(/Delays? of 50 ms.*Seven nodes .* 2 simulated trials each/i).waitFor();
+    await page.getByRole('button', { name: 'Earlier results' }).click();
+    await page.getByRole('button', { name: /which nodes are delayed.*seven nodes/ }).waitFor();
   });
 
   it('is answered with its limit, can be repeated on real processes, and leads to its file', async () => {

@@ -21,7 +21,8 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
   names:
     'The nouns by which the results call parameters and measures, such as `{ fsync: disk sync time, leaderless: failover }`.',
-  checkRules: 'With `true`, every trial checks the safety rules. A simulated trial needs no trace for that.',
+  checkRules:
+    'Whether every trial checks the safety rules. The default is `true`, except with many Raft groups, which need a trace of every trial for that.',
   engine: '`simulation` or `process`.',
   seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',
   quantiles:

@@ -58,7 +58,7 @@ function sourceOf(rows: Row[], choice: FigureChoice = {}, title = 'A study') {
     point,
     trials: values.map((_, at) => at + 1),
     values: { [measure]: values.map(toBound) },
-    open: values.flatMap((value, at) => (isOpen(value) ? [at] : [])),
+    open: { [measure]: values.flatMap((value, at) => (isOpen(value) ? [at] : [])) },
     recorded: [],
     total: values.length,
   }));
@@ -109,11 +109,11 @@ describe('the figure of an experiment', () => {
     const figure = figureOf('parameter', [...ROWS, [{ nodes: 7, protocol: 'raft' }, [1, 2, 3, 4, 5, 6]]]);
     expect(figure.series[0]?.points[0]).toMatchObject({ low: -Infinity, high: Infinity });
     expect(renderFigureCsv(figure).split('\r\n')).toEqual([
-      'Series,Nodes,Election (ms),95% lower bound,95% upper bound',
-      'raft,3,4,,',
-      'raft,5,30,,',
-      'raft,7,3,1,6',
-      'paxos,3,,,',
+      'Series,Nodes,Election (ms),95% lower bound,95% upper bound,At least',
+      'raft,3,4,,,',
+      'raft,5,30,,,',
+      'raft,7,3,1,6,',
+      'paxos,3,,,,999',
       '',
     ]);
     expect(figure.note).toContain('Timed out: 4 trials with Paxos (3 nodes).');
@@ -145,6 +145,22 @@ describe('the figure of an experiment', () => {
   it('ends the CDF of a latency at its smallest lower bound', () => {
     const { points } = figureOf('cdf', [[{}, [10, 20, -25, 30]]], '', { measure: 'writeLatency' }).series[0];
     expect(points).toMatchObject([{ y: 0.25 }, { x: 20, y: 0.5 }]);
+  });
+
+  it('keeps the CDF of an outage that never ends at 0, up to its lower bound', () => {
+    const figure = figureOf('cdf', [[{}, [-3_000, -3_000]]], '', { measure: 'unavailable' });
+    expect(figure.series).toMatchObject([{ points: [], cutOff: 3_000 }]);
+    expect(figure.note).toContain('Lower bounds: 2 trials.');
+    expect(renderFigureCsv(figure)).toMatch(/,At least\r\n.*,,1,3000\r\n$/);
+    const [curve] = drawFigure(figure, ONE_COLUMN).paths.slice(-2);
+    expect(curve.points[1][1]).toBe(curve.points[0][1]);
+    expect(curve.points[1][0]).toBeGreaterThan(curve.points[0][0]);
+  });
+
+  it('has a target on the marker of each grid point, also for a lower bound', () => {
+    const { targets } = drawFigure(figureOf('parameter', ROWS), ONE_COLUMN);
+    expect(targets.map(({ gridPoint }) => gridPoint)).toEqual([1, 0, 2]);
+    expect(targets.flatMap(({ at }) => at).every(Number.isFinite)).toBe(true);
   });
 
   it('counts trials that timed out in the total of a CDF', () => {
@@ -237,7 +253,7 @@ describe('the choice of a figure', () => {
     expect(figure.series[0].points[1]).not.toHaveProperty('atLeast');
     expect(figure.series[1].points).toMatchObject([{ y: Infinity, atLeast }]);
     expect(figure.note).toContain('An arrow marks a lower bound.');
-    expect(renderFigureCsv(figure)).toMatch(/^paxos,3,(,999)?,*\r$/m);
+    expect(renderFigureCsv(figure)).toMatch(new RegExp(`^paxos,3,,.*${atLeast}\r$`, 'm'));
   });
 
   it('does not stretch the axis to the interval of a value that is only a lower bound', () => {

@@ -207,9 +207,9 @@ measures: [election]
       formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)),
     );
     results.close();
-    expect(JSON.stringify(plain)).not.toMatch(/--out|safety/);
+    expect(JSON.stringify(plain)).not.toMatch(/--out/);
     expect(detailed).toEqual({
-      text: expect.stringContaining('not checked for safety'),
+      text: expect.stringContaining('max CDF gap'),
       hints: [expect.stringContaining('--out')],
     });
     expect(kept.hints).toEqual([]);

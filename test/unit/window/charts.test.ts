@@ -175,7 +175,7 @@ describe('the brush that selects trials', () => {
         point: 0,
         trials: [1, 2, 3, 4],
         values: { election: [100, 400, null, 700], splitVotes: [0, 1, null, 2] },
-        open: [3],
+        open: { election: [3] },
         recorded: [1],
         total: 4,
       },
@@ -184,7 +184,14 @@ describe('the brush that selects trials', () => {
     expect(filterTrialsBySelection(rows, null).map(({ trial }) => trial)).toEqual([4, 2, 1]);
     const selected = filterTrialsBySelection(rows, { trials: [2, 9], values: [300, 500] });
     expect(selected).toEqual([
-      { trial: 2, value: 400, open: false, recorded: true, parts: { election: 400, splitVotes: 1 } },
+      {
+        trial: 2,
+        value: 400,
+        open: false,
+        openParts: [],
+        recorded: true,
+        parts: { election: 400, splitVotes: 1 },
+      },
     ]);
   });
 });

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { CONFIDENCE_BANDS_MAX, type ExperimentResults, type Figure } from '../../../../src-main/api/index.ts';
+import {
+  CONFIDENCE_BANDS_MAX,
+  isCensoredMeasure,
+  type ExperimentResults,
+  type Figure,
+} from '../../../../src-main/api/index.ts';
 import ChartExport from '../../../components/charts/ChartExport.vue';
 import { useBridge } from '../../../stores/bridge.ts';
 import { formatGridPointName } from '../grid-points.ts';
@@ -25,7 +30,7 @@ const file = computed(() => {
   return names.length <= CONFIDENCE_BANDS_MAX ? [title, ...names].join(' ') : title;
 });
 const sql = computed(() => {
-  const isCensored = store.measured?.latency === undefined;
+  const isCensored = isCensoredMeasure(store.measure);
   if (chart.hasCurves) return buildDistributionsSql(store.measure, isCensored);
   return buildBoxPlotSql(store.measure, isCensored, chart.form === 'parameter' ? chart.statistic : 'median');
 });

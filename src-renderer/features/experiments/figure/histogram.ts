@@ -3,6 +3,7 @@ import {
   countValues,
   estimateObservedCdf,
   formatPointValues,
+  isCensoredMeasure,
   withUnit,
 } from '../../../../src-main/api/index.ts';
 import type { ChartDescription } from '../../../../src-main/explain/charts/chart-description.ts';
@@ -34,9 +35,9 @@ export function useHistogram(): ComputedRef<ChartDescription> {
       curve: point.published?.quantiles ?? [],
       values: null,
     }));
-    const omitted = store.measured?.latency
-      ? 'Lower bounds are in no bin.'
-      : 'The bins are estimated, because some trials timed out.';
+    const omitted = isCensoredMeasure(store.measure)
+      ? 'The bins are estimated, because some trials timed out.'
+      : 'Lower bounds are in no bin.';
     const notes = [
       ...(store.outcome?.clientNotes[store.measure] ?? []),
       ...(store.outcome?.limits[store.measure] ?? []).map(({ text }) => text),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { describeSafety, type ExperimentResults } from '../../../../src-main/api/index.ts';
+import type { ExperimentResults } from '../../../../src-main/api/index.ts';
 
 /** What an experiment measured, the file that ran, and where its results are. */
 defineProps<{ results: ExperimentResults }>();
@@ -9,7 +9,7 @@ defineProps<{ results: ExperimentResults }>();
   <div class="grid max-w-3xl gap-2 py-2 text-t2">
     <p v-if="results.description">{{ results.description }}</p>
     <p>Measures: {{ results.measures.map(({ title }) => title).join('; ') }}.</p>
-    <p>{{ describeSafety(results.points) }}</p>
+    <p>{{ results.safety }}</p>
     <p v-if="results.published">
       Published curves: {{ results.published.title }}. {{ results.published.source }}.
     </p>

@@ -4,10 +4,7 @@ import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measur
 import { parseExperiment, type Experiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import type { OverriddenFields } from '../../../../src-main/experiments/trials/experiment-fields.ts';
 import { hashExperimentInputs } from '../../../../src-main/experiments/trials/fingerprint.ts';
-import {
-  isControlScenario,
-  readScenarioNames,
-} from '../../../../src-main/experiments/trials/scenario-texts.ts';
+import { readScenarioNames } from '../../../../src-main/experiments/trials/scenario-texts.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 
@@ -36,7 +33,6 @@ it.each([{ wait: '0ms' }, { isolate: '0 followers' }, { repeat: { times: 0, step
   'accepts the row %j only beside a row that gives the measure',
   async (nothing) => {
     const experiment = parse(createEventGrid({ nothing, killed: { kill: 'leader' } }, ['downtime']));
-    expect(experiment.points.map(({ text }) => isControlScenario(text, 'downtime'))).toEqual([true, false]);
     const [control, killed] = await runRows(experiment);
     expect(control).toMatchObject({ failure: null, readings: { downtime: null } });
     expect(killed?.readings['downtime']).toBeGreaterThan(100);
@@ -93,7 +89,7 @@ it('plants the bug of each row, and no bug for none', async () => {
     steps: [{ after: '100ms', end: 'run' }],
   };
   const create = (...bug: string[]): Experiment =>
-    parse({ scenario, grid: { bug }, checkRules: true, measures: ['throughput'] });
+    parse({ scenario, grid: { bug }, measures: ['throughput'] });
   const experiment = create('none', 'ack-before-durable');
   expect((await runRows(experiment)).map(({ safety }) => safety)).toEqual(['holds', 'violated']);
   expect(experiment.points.map(({ text }) => readScenarioNames(text).bug)).toEqual([

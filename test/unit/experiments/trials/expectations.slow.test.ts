@@ -50,7 +50,7 @@ it('exits with 1 for a violation after a merge and after resuming, and reports o
     '--json',
   );
   expect(merged.code).toBe(1);
-  const unmet = ['no acknowledged write is lost', 'no rule is violated'].map((text) => ({
+  const unmet = ['no acknowledged write is lost', 'no rule is violated', 'no violated rule'].map((text) => ({
     text,
     trials: 2,
     firstTrial: 1,
@@ -61,11 +61,45 @@ it('exits with 1 for a violation after a merge and after resuming, and reports o
 
   const resumed = await runStudy(UNSAFE, 'unsafe', '--trials', '3');
   expect(resumed.code).toBe(1);
-  expect(resumed.stdout).toContain('Safety was violated in 3 of 3 checked trials.');
+  expect(resumed.stdout).toContain('Safety was violated in 3 of 3 checked trials');
 
   convertToOlderResults('unsafe');
   const older = await runStudy(UNSAFE, 'unsafe', '--trials', '3', '--json');
   expect(JSON.parse(older.stdout)).toMatchObject({ points: [{ checked: 0 }] });
+});
+
+it('puts a violation first in the answer, although the file does not ask for a check', async () => {
+  const body = UNSAFE.replace(/\n {2}expect.*/, '');
+  const { code, stdout } = await runStudy(body, 'default', '--json');
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).conclusion[0]).toMatch(
+    /^Safety was violated in 2 of 2 checked trials .*No lost writes/,
+  );
+  const off = await runStudy(`${body}\ncheckRules: false`, 'off');
+  expect(off.code).toBe(0);
+  expect(off.stdout.replaceAll('\n', ' ')).toContain('The trials were not checked for safety.');
+});
+
+it('says that many groups are not checked, and how to check them', async () => {
+  const body =
+    'measures: [unavailable]\nscenario: { cluster: { nodes: 3, groups: 2 }, steps: [{ after: 100ms, end: run }] }';
+  const { stdout } = await runStudy(body, 'groups');
+  expect(stdout.replaceAll('\n', ' ')).toMatch(
+    /not checked for safety\. Many Raft groups .*checkRules: true/,
+  );
+});
+
+it.for([
+  [0, 'a row in which nothing happened', '[20ms, 1s]', 'wait: 0ms'],
+  [1, 'no value in any row', '[10ms, 20ms]', 'wait: 0ms'],
+  [1, 'a failed step', '[1s]', 'restart: leader'],
+] as const)('exits with %i for %s', async ([code, name, pauses, step]) => {
+  const body = `measures: [election]
+grid: { pause: ${pauses} }
+scenario:
+  cluster: { nodes: 3 }
+  steps: [{ after: 300ms, pause: leader, for: <pause> }, { wait: 2s }, { ${step} }, { end: run }]`;
+  expect((await runStudy(body, name)).code).toBe(code);
 });
 
 it('counts the other unmet expectations, which do not change the exit code', async () => {
@@ -113,13 +147,13 @@ scenario:
 it.for([
   ['after a restart', '{ after: 100ms, heal: all }, { after: 1s, end: run }'],
   ['while the node is still down', '{ end: run }'],
-])('counts lost writes %s, and adds no expectation for that', async ([, ending]) => {
+])('counts lost writes %s, as a violation', async ([, ending]) => {
   const experiment = parse(`measures: [lostWrites]
 scenario:
   cluster: { nodes: 1, profile: raft-paper, options: { clientSessions: false } }
   steps: [{ lyingDisk: all }, { put: { key: x, value: a } }, { put: { key: y, value: b } }, { powerLoss: { node: all, kept: 0 } },
     { put: { key: z, value: c, outcome: unknown } }, ${ending}]`);
-  const expected = { readings: { lostWrites: 2 }, unmet: [], safety: 'unchecked' };
+  const expected = { readings: { lostWrites: 2 }, safety: 'violated' };
   expect(await runSimulatedTrial(experiment, FIRST)).toMatchObject(expected);
   expect(await runProcessTrial(experiment, FIRST, folder, undefined)).toMatchObject(expected);
 });
@@ -154,8 +188,8 @@ scenario:
   expect(stdout).toMatch(/throughput.*\n.*\n +2 +5\.[0-2] /);
   expect(stdout).toMatch(/unanswered writes\n.* 4[7-9]\.\d%/);
   // The p99 falls on an unanswered write.
-  expect(stdout).toMatch(/commitLatencyP99.*\n.*\n +2 +- /);
-  expect(stdout.replaceAll('\n', ' ')).toContain('The trials were not checked for safety.');
+  expect(stdout).toMatch(/commitLatencyP99.*\n.*\n +2 +≥ /);
+  expect(stdout.replaceAll('\n', ' ')).toContain('No safety violation in 2 checked trials.');
   expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
 });
