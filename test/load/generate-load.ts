@@ -110,7 +110,7 @@ export async function judgeGeneratedLoad(seed: number): Promise<JudgedRow[]> {
   for (const [point, { name, latencyMs, headroom }] of rows.entries()) {
     const trials = [];
     for (let number = 1; number <= TRIALS; number++)
-      trials.push(await runSimulatedTrial(experiment, { point, number }));
+      trials.push(await runSimulatedTrial({ ...experiment, checkRules: false }, { point, number }));
     const row = readRow({}, trials, 'writeLatency');
     const isClose = (ms: number | null | undefined): boolean => Math.abs((ms ?? NaN) / latencyMs - 1) <= 0.1;
     // The computed latency is itself only accurate to a few percent.

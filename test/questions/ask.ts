@@ -17,7 +17,7 @@ export function toExperiment(question) {
 export async function runPoint(experiment, point, count) {
   const trials = [];
   for (let number = 1; number <= count; number++) {
-    const trial = await runSimulatedTrial(experiment, { point, number });
+    const trial = await runSimulatedTrial({ ...experiment, checkRules: false }, { point, number });
     if (trial.failure !== null) throw new Error(trial.failure);
     trials.push(trial);
   }

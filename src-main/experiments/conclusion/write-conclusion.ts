@@ -64,9 +64,10 @@ export function writeConclusion(
   // A trial that timed out has already been counted.
   const trailing = outages.filter((row) => !leading.includes(row) && row.unrecovered > row.timedOut);
   const bounds = describeBoundedMedians(rows, words);
-  const omitted = unknown.filter(
-    (row) => !isOverloaded(row) && !(leading.includes(row) && row.unrecovered === row.trials),
-  );
+  const isExplained = (row: Row): boolean =>
+    leading.includes(row) &&
+    (measure.id === 'unavailable' ? row.missing === 0 : !hasMedian(row) && row.unrecovered === row.trials);
+  const omitted = unknown.filter((row) => !isOverloaded(row) && !isExplained(row));
   const omission = describeIncompleteTrials(
     omitted,
     measure,
@@ -98,7 +99,7 @@ export function writeConclusion(
     describeDoubtfulLoads(rows),
     isEffect ? omission : '',
     describeIncompleteTrials(
-      known.filter(({ timedOut, missing }) => timedOut + missing > 0),
+      known.filter((row) => row.timedOut + row.missing > 0 && !isExplained(row)),
       measure,
       describeTreatment(known),
     ),
