@@ -417,3 +417,9 @@ FROM trial WHERE kind IN ('append', 'accept');
 -- redirections
 SELECT count(*) AS redirections FROM trial
 WHERE kind = 'answer' AND body ->> '$.reasonCode' = 'other-leader';
+
+-- clusterMessages
+WITH measured AS MATERIALIZED (
+  SELECT coalesce((SELECT min(at_ns) FROM trial WHERE kind = 'role' AND body ->> '$.to' = 'leader'), begin_ns) AS from_ns, end_ns FROM trial_time
+)
+SELECT (SELECT count(*) FROM trial WHERE kind = 'send' AND at_ns >= from_ns) * 1e9 / (end_ns - from_ns) AS clusterMessages FROM measured;

@@ -35,6 +35,8 @@ const ONE_GROUP_DEFINITIONS = {
     'acknowledged writes per second of the measured window, including any time in which no write succeeded',
   lostWrites:
     'the number of acknowledged writes that were overwritten, or that no disk holds at the end. It is the number that `run` and Summary give',
+  clusterMessages:
+    'the messages between nodes per second, from the election of the first leader to the last step. With many groups, it covers the whole trial, and includes the heartbeats between nodes',
   messagesPerCommand: 'the number of messages between nodes, including replies',
   bytesPerCommand: 'the total size of the messages that `messagesPerCommand` counts',
   syncsPerCommand:
@@ -87,8 +89,6 @@ const GROUP_DEFINITIONS = {
   medianRecovery: 'the median length of the outages of the ranges. A trial without an outage has no value',
   lastRecovery:
     'the length of the longest outage of a range. If a range does not recover, the trial counts as timed out. A trial without an outage has no value',
-  clusterMessages:
-    'the Raft messages of all groups and the heartbeats between nodes, per second of the whole trial, including the first elections',
 } as const;
 
 export const MEASURE_DEFINITIONS = { ...ONE_GROUP_DEFINITIONS, ...GROUP_DEFINITIONS };

@@ -35,6 +35,7 @@ const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>>
   readLatencyP99: latency,
   throughput: { ...latency, exact: ['clients'] },
   lostWrites: { all: ['clients', 'logs', 'commits'] },
+  clusterMessages: { all: ['roles', 'messages'], timed: true },
   messagesPerCommand: { all: ['messages', 'clients'] },
   bytesPerCommand: { all: ['messages', 'messageSizes', 'clients'] },
   syncsPerCommand: { all: ['syncs', 'clients'] },

@@ -17,7 +17,7 @@ import { ENDS_IN_OUTAGE } from '../model/results.ts';
 export function computeGroupMeasures(
   overview: GroupOverview,
   { messages }: Pick<GroupMeasures, 'messages'>,
-): Record<GroupMeasureId | 'unavailable' | typeof ENDS_IN_OUTAGE, MeasuredValue> {
+): Record<GroupMeasureId | 'unavailable' | 'clusterMessages' | typeof ENDS_IN_OUTAGE, MeasuredValue> {
   const { outages, steps, unavailableShareMax, affected } = computeGroupOutages(overview);
   const shortest = Float64Array.from(outages, ({ durationNs }) => durationNs / 1e6).sort();
   const longest = Float64Array.from(outages, ({ toNs, durationNs }) =>

@@ -11,6 +11,7 @@ import type { Scenario } from '../../scenarios/scenario.ts';
 import { ClientMetricsCollector } from './clients.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
+import { MessageRateCollector } from './message-rate.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import {
   checkScenarioDisruptsLeader,
@@ -125,6 +126,14 @@ const ALL: readonly MeasureDefinition[] = [
   { id: 'readLatencyP99', title: 'Read latency, 99th percentile', ...READ_LATENCY },
   { id: 'throughput', title: 'Write throughput', unit: 'per second', ...WRITES },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: checkScenarioHasWrites },
+  {
+    id: 'clusterMessages',
+    title: 'Message rate of the whole cluster',
+    unit: 'per second',
+    gauge: MessageRateCollector,
+    missing: checkScenarioHasMultipleNodes,
+    allowsGroups: true,
+  },
   { id: 'messagesPerCommand', title: 'Messages per command', unit: 'count', missing: needsCommands },
   { id: 'bytesPerCommand', title: 'Bytes per command', unit: 'bytes', missing: needsCommands },
   { id: 'syncsPerCommand', title: 'Fsyncs per command', unit: 'count', missing: checkScenarioHasOperations },
@@ -249,7 +258,6 @@ const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'affectedRanges', title: 'Ranges with an outage', unit: 'count', ...OF_GROUPS },
   { id: 'medianRecovery', title: 'Outage of a range, median', unit: 'ms', ...OF_GROUPS },
   { id: 'lastRecovery', title: 'Time until the last range recovers', unit: 'ms', ...OF_GROUPS },
-  { id: 'clusterMessages', title: 'Message rate of the whole cluster', unit: 'per second', ...OF_GROUPS },
 ];
 
 export const MEASURES_BY_ID: ReadonlyMap<string, MeasureDefinition> = new Map(
