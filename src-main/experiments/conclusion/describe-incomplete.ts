@@ -77,8 +77,18 @@ export function isInOutage({ unrecovered, withoutQuorum, trials }: Row): boolean
 
 export function describeOutages(rows: readonly Row[]): string {
   const isQuorumLost = rows.every(({ unrecovered, withoutQuorum }) => withoutQuorum === unrecovered);
-  const reason = isQuorumLost ? ', because too few nodes were left to form a quorum' : '';
+  const reason = isQuorumLost ? `, because ${explainLostQuorum(rows)}` : '';
   return describeTrials(rows, ({ unrecovered }) => unrecovered, `ended during an outage${reason}`);
+}
+
+function explainLostQuorum(rows: readonly Row[]): string {
+  if (rows.every(({ partitioned }) => partitioned === 0)) return 'too few nodes were left to form a quorum';
+  const reason = rows.every(({ partitioned, withoutQuorum }) => partitioned === withoutQuorum)
+    ? 'a partition left no quorum connected'
+    : 'too few nodes were running and connected to form a quorum';
+  return rows.some(({ withOmittedNode }) => withOmittedNode > 0)
+    ? `${reason}: the groups of the partition omit a node, which is then cut off from all others`
+    : reason;
 }
 
 function explainAbsences(rows: readonly Row[]): string {

@@ -6,6 +6,8 @@ import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { LOAD_VALUES } from '../measures/load-values.ts';
 import {
   ENDS_IN_OUTAGE,
+  ENDS_PARTITIONED,
+  ENDS_WITH_OMITTED_NODE,
   ENDS_WITHOUT_QUORUM,
   type GridPointResults,
   type MeasureStatistics,
@@ -44,6 +46,10 @@ export interface Row
   readonly unrecovered: number;
   /** The number of those in which no quorum was left. */
   readonly withoutQuorum: number;
+  /** The number of those in which enough nodes were running, but were cut off from each other. */
+  readonly partitioned: number;
+  /** The number of those in which the groups of the partition omit a node. */
+  readonly withOmittedNode: number;
   /** For the time of a failover: the number of trials in which a healthy leader was also deposed. */
   readonly deposed: number;
   /** The distinct reasons why trials gave no value. A reason is undefined if a step failed, or if it is unknown. */
@@ -104,6 +110,8 @@ export function readRow(labels: Row['labels'], trials: readonly TrialResult[], m
       .length,
     unrecovered: countStored(isExplainedByOutage(measure) ? ENDS_IN_OUTAGE : ENDS_WITHOUT_QUORUM),
     withoutQuorum: countStored(ENDS_WITHOUT_QUORUM),
+    partitioned: countStored(ENDS_PARTITIONED),
+    withOmittedNode: countStored(ENDS_WITH_OMITTED_NODE),
     deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,

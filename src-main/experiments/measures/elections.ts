@@ -13,7 +13,13 @@ import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/ele
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
-import { ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM } from '../model/results.ts';
+import { omitsNode } from '../../trace/model/faults/links.ts';
+import {
+  ENDS_IN_OUTAGE,
+  ENDS_PARTITIONED,
+  ENDS_WITH_OMITTED_NODE,
+  ENDS_WITHOUT_QUORUM,
+} from '../model/results.ts';
 
 /** The measures of how long one failover took. */
 export const FAILOVER_TIMES: ReadonlySet<string> = new Set([
@@ -98,6 +104,8 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
       unavailable: this.#detector.hasStarted ? sumDurationsNs(outages, endNs) / 1e6 : null,
       [ENDS_IN_OUTAGE]: Number(outages.some((outage) => outage.toNs === null)),
       [ENDS_WITHOUT_QUORUM]: Number(!this.#detector.hasAnyQuorum),
+      [ENDS_PARTITIONED]: Number(this.#detector.cutsOfQuorum.length > 0),
+      [ENDS_WITH_OMITTED_NODE]: Number(this.#detector.cutsOfQuorum.some(omitsNode)),
     };
   }
 

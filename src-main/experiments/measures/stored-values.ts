@@ -1,5 +1,10 @@
 /** Selects the values that a trial stores: its measures, and the values that qualify them. */
-import { ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM } from '../model/results.ts';
+import {
+  ENDS_IN_OUTAGE,
+  ENDS_PARTITIONED,
+  ENDS_WITH_OMITTED_NODE,
+  ENDS_WITHOUT_QUORUM,
+} from '../model/results.ts';
 import { DEPOSED_LEADERS, FAILOVER_TIMES } from './elections.ts';
 import { getOperationKind, getPartNames, LATENCY_MEASURES, OPERATION_VALUES } from './latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from './load-values.ts';
@@ -31,7 +36,11 @@ export function selectStoredValues(
     ...latencies.flatMap(([id]) => Object.values(getPartNames(id))),
     ...kinds.map((kind) => OPERATION_VALUES[kind].absent),
     ...(needsLoad ? Object.values(LOAD_VALUES) : []),
-    ...(endsInOutage ? [ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM].filter((name) => all[name]) : []),
+    ...(endsInOutage
+      ? [ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM, ENDS_PARTITIONED, ENDS_WITH_OMITTED_NODE].filter(
+          (name) => all[name],
+        )
+      : []),
     ...(ids.some((id) => FAILOVER_TIMES.has(id)) && all[DEPOSED_LEADERS] ? [DEPOSED_LEADERS] : []),
   ];
   return Object.fromEntries(

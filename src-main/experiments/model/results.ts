@@ -28,6 +28,12 @@ export const ENDS_IN_OUTAGE = 'endsInOutage';
 /** Such a trial, and one that measures a failover, stores a 1 under both names if it ends without a quorum. */
 export const ENDS_WITHOUT_QUORUM = 'endsWithoutQuorum';
 
+/** It also stores a 1 under this name if enough nodes were running, but cut links kept them from forming a quorum. */
+export const ENDS_PARTITIONED = 'endsPartitioned';
+
+/** It also stores a 1 under this name if the `groups` of that partition omit a node. */
+export const ENDS_WITH_OMITTED_NODE = 'endsWithOmittedNode';
+
 export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
 

@@ -63,6 +63,7 @@ export const RESULTS_TABLES = [
     --   noWrites, noReads: 1 if the clients sent no such operation
     --   endsInOutage: 1 if the trial ended during an outage
     --   endsWithoutQuorum: 1 if too few nodes were then running and connected to form a quorum
+    --   endsPartitioned: 1 if enough of them were running; endsWithOmittedNode: 1 if the partition's groups omit a node
     --   a latency's name with Queued or Answer: its wait for a free client, and the cluster's answer, in ms
     --   deposedLeaders: how often a timeout deposed a connected leader, outside the measured failover
     --   loadPerSecond: the rate of the workload

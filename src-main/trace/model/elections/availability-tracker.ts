@@ -105,6 +105,10 @@ export class AvailabilityTracker {
     return this.#leaderless.hasAnyQuorum;
   }
 
+  get cutsOfQuorum(): LeaderlessTimeTracker['cutsOfQuorum'] {
+    return this.#leaderless.cutsOfQuorum;
+  }
+
   /** The number of waits for a commit that were long enough to be stalls. */
   get longWaits(): number {
     return this.#waits.ended.length;

@@ -82,10 +82,19 @@ export class CommitAbilityTracker {
 
   /** True if any running node can exchange messages with a quorum, whatever its role and term. */
   get hasAnyQuorum(): boolean {
+    return this.#hasAnyQuorumDespite(this.#cuts.active);
+  }
+
+  /** The faults that keep the running nodes from forming a quorum. Empty if they form one, or are too few. */
+  get cutsOfQuorum(): LinkCuts['active'] {
+    return !this.hasAnyQuorum && this.#hasAnyQuorumDespite([]) ? this.#cuts.active : [];
+  }
+
+  #hasAnyQuorumDespite(faults: LinkCuts['active']): boolean {
     const running = [...this.#members].filter(([, { isUp, isPaused }]) => isUp && !isPaused);
     const termIfRunning = (node: NodeId): Term | undefined =>
       running.some(([id]) => id === node) ? 0 : undefined;
-    const cluster = { termIfRunning, faults: this.#cuts.active, nodes: this.#nodes, quorum: this.#quorum };
+    const cluster = { termIfRunning, faults, nodes: this.#nodes, quorum: this.#quorum };
     return running.some(([node, { configuration }]) => canCommit(node, { ...cluster, configuration }));
   }
 

@@ -112,6 +112,10 @@ export class LeaderlessTimeTracker {
     return this.#ability.hasAnyQuorum;
   }
 
+  get cutsOfQuorum(): CommitAbilityTracker['cutsOfQuorum'] {
+    return this.#ability.cutsOfQuorum;
+  }
+
   getMembers(leader: NodeId | undefined): QuorumMembers {
     return this.#ability.getMembers(leader);
   }

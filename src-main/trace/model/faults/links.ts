@@ -34,6 +34,23 @@ export function listLinksBetweenGroups(
   );
 }
 
+/** True for a partition into `groups` that cuts off a node because no group lists it. */
+export function omitsNode({
+  targets,
+  parameters,
+}: {
+  readonly targets: readonly string[];
+  readonly parameters: object;
+}): boolean {
+  const [kind, ...listed] = ('shape' in parameters ? String(parameters.shape) : '').split(' ');
+  // A shortened label does not list every node.
+  return (
+    kind === 'groups' &&
+    !listed.includes('…') &&
+    targets.some((link) => !listed.includes(parseLinkName(link).to))
+  );
+}
+
 /**
  * Returns the links to block so that two halves of the cluster can communicate only through the node `bridge`.
  */

@@ -44,6 +44,19 @@ describe('an experiment', () => {
     expect(output).toContain('With x = all, 6 of 6 trials ended during an outage');
   });
 
+  it.each([
+    [
+      'partition: { groups: [[n1], [n2]] }',
+      'a partition left no quorum connected: the groups of the partition omit a node',
+    ],
+    ['partition: { groups: [[n1], [n2], [rest]] }', 'a partition left no quorum connected.'],
+    ['kill: n1 }, { isolate: n2', 'a partition left no quorum connected.'],
+    ['kill: n1 }, { kill: n2 }, { partition: { groups: [[n1], [n2]] }', 'too few nodes were left'],
+  ])('names the cause of a lost quorum after "%s"', async (fault, cause) => {
+    const steps = `{ after: <x>, ${fault} }, { wait: 500ms }`;
+    expect(await runSweep({ measures: 'unavailable', values: '100ms', steps })).toContain(`because ${cause}`);
+  });
+
   it.each(['unavailable, throughput', 'throughput', 'writeLatency'])(
     'reports a lost quorum as an outage, and not as a load, if it measures %s',
     async (measures) => {
