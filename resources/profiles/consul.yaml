@@ -6,11 +6,13 @@ description: >-
   for production: election timeouts of 5 to 10 s, PreVote, a 2.5 s lease, up to two messages of at most 64
   entries in flight, and a snapshot every 16,384 entries with 10,240 entries retained. Consul sends heartbeats
   every 500 to 1,000 ms; this profile uses the midpoint. A follower checks for its leader only once per
-  election timeout, and refuses votes until it has noticed the loss itself. Versions before 1.20 had no PreVote.
+  election timeout, and refuses votes until it has noticed the loss itself. A new server uses the WAL log store, which
+  syncs once per append. Versions before 1.20 had no PreVote and used BoltDB, which syncs twice. An upgraded
+  server keeps BoltDB; to model one, set syncsPerAppend to 2.
 protocol: raft
 shipped:
   source: >-
-    hashicorp/raft, config.go, util.go, replication.go and net_transport.go; hashicorp/consul, agent/consul/config.go and pull request 21758
+    hashicorp/raft, config.go, util.go, replication.go and net_transport.go; hashicorp/consul, agent/consul/config.go and server.go, and pull request 21758
   options:
     electionTimeoutMs: { min: 5000, max: 10000 }
     heartbeatMs: 750
@@ -23,6 +25,8 @@ shipped:
     maxInflightMessages: 2
     snapshotEveryEntries: 16384
     snapshotKeepEntries: 10240
+    # The WAL log store, according to Consul's documentation. It was not traced.
+    syncsPerAppend: 1
 documented:
   source: >-
     A common claim gives Consul an election timeout of 1,000 ms, a snapshot every 16,384 entries, and strongly
@@ -35,6 +39,8 @@ documented:
     checkQuorum: true
     reads: lease
     snapshotEveryEntries: 16384
+    # Traced on Consul 1.7.3 with the BoltDB log store.
+    syncsPerAppend: 2
 behaviour:
   source: hashicorp/raft, raft.go, replication.go, net_transport.go and config.go
   options:
@@ -43,6 +49,5 @@ behaviour:
     stepDownAfter: 0.5
     heartbeatsBypassDisk: true
     overlapPersistence: false
-    # Traced on Consul 1.7.3 with the BoltDB log store.
-    syncsPerAppend: 2
+    # Traced on Consul 1.7.3. The WAL log store also keeps the term and the vote in BoltDB (hashicorp/raft-wal, metadb).
     syncsPerVote: 6

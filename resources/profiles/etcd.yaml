@@ -4,8 +4,9 @@ title: etcd
 description: >-
   The defaults of etcd 3.6 and 3.7: a heartbeat every 100 ms, election timeouts of 1 to 2 s, PreVote,
   CheckQuorum, ReadIndex reads, up to 512 messages of at most 1 MiB in flight, and a snapshot every 10,000
-  entries with 5,000 entries retained. A node sends nothing while it writes to its disk. Versions 3.2 to 3.5
-  took a snapshot every 100,000 entries. Up to 3.4, PreVote was off by default.
+  entries with 5,000 entries retained. A node sends nothing while it writes to its disk, and a leader that is
+  stopped transfers its leadership first. Versions 3.2 to 3.5 took a snapshot every 100,000 entries. Up to 3.4,
+  PreVote was off by default.
 protocol: raft
 shipped:
   source: etcd-io/etcd, server/embed/config.go, server/etcdserver/raft.go and server.go; CHANGELOG-3.5.md; pull request 15408
@@ -37,3 +38,4 @@ behaviour:
     syncsPerAppend: 1
     syncsPerVote: 1
     advanceOnRestart: true
+    transferOnStop: true

@@ -152,10 +152,15 @@ export class Cluster implements RunningCluster {
    * Starts a fault and resolves with its id once it is in effect. It lasts for `forMs` if that is given.
    * Throws {@link RequestRejectedError} if the target is unknown or down, or if the fault conflicts with an active one.
    */
-  async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
+  async inject(
+    fault: Fault,
+    cause?: EventId,
+    forMs?: number,
+    beforeStop?: () => Promise<void>,
+  ): Promise<FaultId> {
     this.#assertRunning();
     assertCrashPointReachable(this.protocol, fault);
-    return this.#run.faults.inject(fault, cause, forMs);
+    return this.#run.faults.inject(fault, cause, forMs, beforeStop);
   }
 
   /**

@@ -58,13 +58,18 @@ export class FaultManager {
     return this.#active.acting;
   }
 
-  async inject(asked: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
+  async inject(
+    asked: Fault,
+    cause?: EventId,
+    forMs?: number,
+    beforeStop?: () => Promise<void>,
+  ): Promise<FaultId> {
     const fault = fillRandomParameters(asked);
     this.#active.assertCanStart(fault);
     const tracked = this.#begin(fault, cause, forMs);
     const acts = isLinkFault(fault)
       ? this.#notifyNodes(nodesOf([tracked])).unresponsive
-      : this.#actOn(fault, tracked, cause);
+      : this.#actOn(fault, tracked, cause, beforeStop);
     tracked.begun = acts.catch(() => undefined);
     this.#assertAcknowledged(await acts, [tracked.id], cause);
     return tracked.id;
@@ -198,7 +203,17 @@ export class FaultManager {
    * Applies a node fault. Returns the node if it is unresponsive, in which case it is unknown whether the
    * fault is in effect.
    */
-  async #actOn(fault: NodeFault, { id }: InjectedFault, cause?: EventId): Promise<readonly NodeId[]> {
+  async #actOn(
+    fault: NodeFault,
+    { id }: InjectedFault,
+    cause?: EventId,
+    beforeStop?: () => Promise<void>,
+  ): Promise<readonly NodeId[]> {
+    if (beforeStop !== undefined) {
+      await beforeStop();
+      // Another command may have restarted or removed the node in the meantime.
+      if (this.#closed || this.#active.get(id) === undefined) return [];
+    }
     const effect = getOutOfProcessFaultHandler(fault);
     if (effect !== undefined) {
       // Killing or stopping a paused process also ends its `pause` fault.

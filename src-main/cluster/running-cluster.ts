@@ -54,7 +54,8 @@ export interface ControllableCluster {
    * If true, the cluster is frozen at the next rule violation. Absent if the cluster does not support this.
    */
   stopsAtFinding?: boolean;
-  inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId>;
+  /** @param beforeStop For a `stop` fault, what happens between the start of the fault and the node's shutdown. */
+  inject(fault: Fault, cause?: EventId, forMs?: number, beforeStop?: () => Promise<void>): Promise<FaultId>;
   endFault(id: FaultId, cause?: EventId): Promise<void>;
   readonly faults: readonly InjectedFault[];
   release(node: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): Promise<number>;

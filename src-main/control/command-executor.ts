@@ -9,6 +9,7 @@ import type { CallResult, ClientCall } from '../node/node-messages.ts';
 import { toReadFields } from '../node/client/operation.ts';
 import type { Command, CommandResult } from '../trace/model/commands/commands.ts';
 import { describeFault } from '../trace/wording/describe-fault.ts';
+import type { FaultId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 import type { WorkloadRequest } from '../trace/model/commands/workload.ts';
@@ -69,11 +70,13 @@ export type ExecuteCommand = (
 
 export class CommandExecutor {
   readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
   readonly #operator: ClusterOperator;
   readonly #recorded = new WeakSet<RequestRejectedError>();
 
   constructor(cluster: ControllableCluster, live: ClusterObserver) {
     this.#cluster = cluster;
+    this.#live = live;
     this.#operator = new ClusterOperator(cluster, live);
   }
 
@@ -173,9 +176,24 @@ export class CommandExecutor {
     };
   }
 
-  async #toProcess({ kind, node }: ProcessCommand, { cause }: CommandContext): Promise<CommandResult> {
+  /** Starts a fault. With `transferOnStop`, a leader that is stopped first transfers its leadership. */
+  #inject(fault: Fault, order: CommandContext, forMs?: number): Promise<FaultId> {
+    const { options } = this.#cluster;
+    const handsOver =
+      fault.type === 'stop' &&
+      'transferOnStop' in options &&
+      options.transferOnStop &&
+      // A real etcd does this itself, and many groups have no command for it.
+      this.#cluster.systemAbilities?.campaign === undefined &&
+      this.#live.node(fault.node)?.role === 'leader';
+    const beforeStop = handsOver ? () => this.#operator.handOver(fault.node, order) : undefined;
+    return this.#cluster.inject(fault, order.cause, forMs, beforeStop);
+  }
+
+  async #toProcess({ kind, node }: ProcessCommand, order: CommandContext): Promise<CommandResult> {
+    const { cause } = order;
     const began = async (fault: Fault, text: string): Promise<CommandResult> => ({
-      fault: await this.#cluster.inject(fault, cause),
+      fault: await this.#inject(fault, order),
       text,
     });
     switch (kind) {
@@ -197,10 +215,11 @@ export class CommandExecutor {
     }
   }
 
-  async #toFaults(command: FaultCommand, { cause }: CommandContext): Promise<CommandResult> {
+  async #toFaults(command: FaultCommand, order: CommandContext): Promise<CommandResult> {
+    const { cause } = order;
     switch (command.kind) {
       case 'inject': {
-        const fault = await this.#cluster.inject(command.fault, cause, command.forMs);
+        const fault = await this.#inject(command.fault, order, command.forMs);
         return { text: `Fault ${fault} is active: ${describeFault(command.fault)}.`, fault };
       }
       case 'end-fault':
@@ -241,8 +260,9 @@ export class CommandExecutor {
     const operator = this.#operator;
     switch (command.kind) {
       case 'campaign':
-        await operator.campaign(command.node, order);
-        return `${command.node} has started an election.`;
+        return (await operator.campaign(command.node, order))
+          ? `${command.node} has started an election.`
+          : `${command.node} is already the leader.`;
       case 'forget-leader':
         await operator.forgetLeader(command.node, order);
         return `${command.node} has forgotten its leader.`;

@@ -10,6 +10,8 @@ import { changeConfiguration, isChangeRejected } from '../consensus/configuratio
 import { getProtocol, type AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
+import { formatLinkName } from '../trace/model/faults/links.ts';
+import { STOP_GRACE_MS } from '../systems/member.ts';
 import { hasRunningQuorum } from '../trace/model/state/members.ts';
 import type { NodeState } from '../trace/model/state/state.ts';
 import { CommandDeadline, CommandTimeoutError, type CommandContext } from './command-deadline.ts';
@@ -279,9 +281,56 @@ export class ClusterOperator {
     }
   }
 
-  /** Makes the node start an election immediately. Rejects with the node's reason if it cannot. */
-  async campaign(node: NodeId, order: CommandContext): Promise<void> {
-    await this.#sendOrThrow(node, { kind: 'campaign' }, order);
+  /**
+   * Makes the node start an election immediately, and returns true. Returns false if it is already the leader. Rejects
+   * with the node's reason if it can do neither.
+   */
+  async campaign(node: NodeId, order: CommandContext): Promise<boolean> {
+    const leads = (): boolean => this.#live.leader() === node && this.#isUp(node);
+    // On real processes, the observed leader may have been deposed since.
+    if (leads()) await this.#currentNodes(this.#deadline(order));
+    if (leads()) return false;
+    if (this.#cluster.protocol === 'paxos') await this.#awaitLeadersBallot(node, order);
+    try {
+      await this.#sendOrThrow(node, { kind: 'campaign' }, order);
+      return true;
+    } catch (error) {
+      // The node was elected while the command was in flight.
+      if (error instanceof RequestRejectedError && leads()) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Waits for the ballot of a leader that was just elected to reach the node, which would otherwise choose a lower one
+   * and lose. It does not wait during a fault, which may keep the node ignorant on purpose.
+   */
+  async #awaitLeadersBallot(node: NodeId, { msMax, signal }: CommandContext): Promise<void> {
+    const ballot = this.#live.node(this.#live.leader() ?? node)?.term ?? 0;
+    const knows = (): true | undefined => (this.#live.node(node)?.term ?? ballot) >= ballot || undefined;
+    if (this.#cluster.faults.length === 0 && !knows())
+      await this.#live.until(knows, Math.min(msMax, this.#cluster.options.electionTimeoutMs.min), signal);
+  }
+
+  /**
+   * Does what etcd does before it shuts down: asks the leader once to transfer its leadership to the most up-to-date
+   * voter that it can reach. Resolves when another node leads or the attempt has failed, and never rejects for that.
+   */
+  async handOver(leader: NodeId, order: CommandContext): Promise<void> {
+    const { configuration, progress = {} } = this.#live.node(leader) ?? {};
+    const cut = this.#cluster.faults.flatMap(({ fault }) => (fault.type === 'partition' ? fault.links : []));
+    const [to] = (configuration?.configuration.voters ?? [])
+      .filter((id) => id !== leader && this.#isUp(id))
+      .filter((id) => !cut.includes(formatLinkName(leader, id)) && !cut.includes(formatLinkName(id, leader)))
+      .sort((a, b) => (progress[b]?.match ?? 0) - (progress[a]?.match ?? 0));
+    if (to === undefined || !this.#isUp(leader)) return;
+    this.#cluster.operate(leader, { kind: 'transfer-leadership', to }, order.cause);
+    await this.#live.until(
+      (snapshot) => (findLeader(snapshot) ?? leader) !== leader || !this.#isUp(leader) || undefined,
+      // The leader aborts a transfer after the minimum election timeout.
+      Math.min(this.#cluster.options.electionTimeoutMs.min, STOP_GRACE_MS),
+      order.signal,
+    );
   }
 
   /** Makes the leader append entries that have no command. Rejects if the node is not the leader. */

@@ -139,6 +139,17 @@ export function assertPlatformSupportsScenario(
   if (flaw !== undefined) throw new CannotRunError(title, `run: ${flaw.message}.`, locate(flaw.path));
 }
 
+/** True if an installed system can run the scenario, so that the lab may suggest it. */
+export function canRunOnSystem(scenario: Scenario, id: string): boolean {
+  try {
+    assertPlatformSupportsScenario(scenario, undefined, resolveClusterSetup(scenario, { system: id }).system);
+    return scenario.engines.includes('process');
+  } catch (error) {
+    if (error instanceof FileError) return false;
+    throw error;
+  }
+}
+
 /**
  * Returns the protocols that a scenario applies to. For a scenario with a planted bug, these are all
  * protocols that support both the bug and the steps. For other scenarios, they are the protocols named in the

@@ -56,8 +56,8 @@ export class RoleSelector {
 
   /**
    * Returns a step that makes `node` the leader. If the protocol has no leadership transfer, the step starts
-   * an election instead. The step is allowed to be rejected, because a node that is already the leader
-   * refuses to start an election.
+   * an election instead. The step is allowed to be rejected, because a node refuses to start an election
+   * while the leader's lease may depend on it.
    */
   #takeOver(node: NodeId): Step {
     return this.#missing.transfer === undefined ? { transfer: node } : { campaign: node, refused: 'allowed' };

@@ -26,7 +26,7 @@ model:
   - One leadership transfer represents the operators' workaround.
 
 scenario:
-  cluster: { nodes: 5, profile: consul }
+  cluster: { nodes: 5, profile: consul, options: { syncsPerAppend: 2 } }
   workload: { clients: 4, perSecond: 40 }
   steps:
     - let: { $slow: leader }

@@ -11,7 +11,9 @@ import type { RunAccount } from '../../explain/summary/opening/load-run-account.
 import type { FateFields } from '../../formats/model/incidents.ts';
 import { findUserDocument } from '../../runtime/user-documents.ts';
 import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
-import { formatCliCommand } from '../../runtime/command-text.ts';
+import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
+import { canRunOnSystem } from '../../scenarios/cluster-setup.ts';
+import { getImitatedSystem, SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { findWhyEntry } from '../../scenarios/incidents/why-entry.ts';
 import { isBuiltInScenarioName, readScenario, type Scenario } from '../../scenarios/scenario.ts';
@@ -89,12 +91,24 @@ export async function runScenarioCommand(
     printHints([
       ...(incident ? [offerOtherVersion(incident)] : []),
       ...(why ? offerOtherSide(why) : []),
+      ...(summary && !isVariation(flags) ? offerRealSystem(name, source.scenario, summary) : []),
       ...(result.groups ? [`For another range, add --seed ${result.seed} --group N.`] : []),
       ...(flags.details ? [] : ['--details adds the measured values and the counts.']),
       `To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`,
     ]);
   }
   return result.ok ? 0 : 1;
+}
+
+/** Suggests the real system if the run depends on something that its profile leaves out. */
+function offerRealSystem(name: string, scenario: Scenario, { caveats }: RunAccount): string[] {
+  const system = getImitatedSystem(scenario.cluster.profile);
+  const isNeeded = Object.values(SIMULATION_LIMITS).some(
+    ({ checkedOn, text }) => checkedOn === 'system' && caveats.includes(text),
+  );
+  return isNeeded && canRunOnSystem(scenario, system)
+    ? [`To measure the real system: ${formatCliCommand(`run ${quoteForShell(name)} --system ${system}`)}`]
+    : [];
 }
 
 function isVariation({ system, protocol, profile, option = [], bug }: RunFlags): boolean {

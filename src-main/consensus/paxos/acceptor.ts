@@ -52,11 +52,13 @@ export function handlePrepare(paxos: PaxosState, message: PrepareMessage): void 
   paxos.rules.sendPromise(paxos, { type: 'Promise', from: id, to: proposer, term: ballot, body: report });
 }
 
-function checkPrepare(paxos: PaxosState, { term: ballot }: PrepareMessage): string | undefined {
+function checkPrepare(paxos: PaxosState, { term: ballot, body }: PrepareMessage): string | undefined {
   if (!mayVote(paxos)) return explainCannotVote(paxos);
   if (ballot < paxos.promise)
     return `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(paxos.promise)}`;
-  return ballot === paxos.promise ? undefined : checkLeaderStickiness(paxos);
+  // With lease reads, safety depends on stickiness: the leader does not know about this ballot and keeps its lease.
+  const isForced = body.forced === true && paxos.options.reads !== 'lease';
+  return ballot === paxos.promise || isForced ? undefined : checkLeaderStickiness(paxos);
 }
 
 /**

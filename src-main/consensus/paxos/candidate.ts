@@ -19,8 +19,10 @@ import { resetElectionTimer, type PaxosState, type ReportedAcceptedValues } from
 /**
  * Starts a new ballot. The ballot is persisted before any Prepare is sent, so that it is never reused after a
  * restart.
+ *
+ * @param isForced True to ask the acceptors to ignore leader stickiness.
  */
-export function startBallot(paxos: PaxosState, why: string | TransitionReason): void {
+export function startBallot(paxos: PaxosState, why: string | TransitionReason, isForced = false): void {
   if (!mayVote(paxos)) {
     recordRejection(paxos, 'campaign', paxos.id, explainCannotVote(paxos));
     paxos.deadline = undefined;
@@ -37,7 +39,7 @@ export function startBallot(paxos: PaxosState, why: string | TransitionReason): 
   paxos.out.transitions.push({ kind: 'vote', term: ballot, candidate: id, reason });
   resetElectionTimer(paxos);
   paxos.asked = null;
-  const body = { from: log.chosenTo + 1 };
+  const body = { from: log.chosenTo + 1, ...(isForced && { forced: true as const }) };
   for (const to of configuration.voters)
     if (to !== id && paxos.rules.sendsPrepare)
       sendWhenDurable(paxos, { type: 'Prepare', from: id, to, term: ballot, body });
@@ -181,7 +183,10 @@ export function handleReject(paxos: PaxosState, { from, term, body }: RejectMess
   else if (paxos.role === 'candidate') recordTally(paxos, from, false);
 }
 
-/** Starts a ballot on an operator's request, without waiting for the election timer. */
+/**
+ * Starts a ballot on an operator's request, without waiting for the election timer. Paxos has no leadership transfer,
+ * so this ballot overrides leader stickiness. Otherwise, an operator could not replace a healthy leader.
+ */
 export function handleCampaignCommand(paxos: PaxosState): void {
   const refusal =
     paxos.role === 'leader'
@@ -192,7 +197,7 @@ export function handleCampaignCommand(paxos: PaxosState): void {
     return;
   }
   paxos.leaderHeardAt = -Infinity;
-  startBallot(paxos, 'an operator requested a new ballot');
+  startBallot(paxos, 'an operator requested a new ballot', paxos.options.checkQuorum);
 }
 
 /**

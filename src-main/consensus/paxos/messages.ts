@@ -24,6 +24,8 @@ export type SlotRange = readonly [first: LogIndex, last: LogIndex];
 interface PrepareBody {
   readonly from: LogIndex;
   readonly to?: LogIndex;
+  /** Set if an operator requested the ballot, so that acceptors ignore leader stickiness unless it protects a lease. */
+  readonly forced?: true;
 }
 
 /** Phase 1b: reports the values accepted from slot `from` onwards. */

@@ -39,6 +39,8 @@ export interface BehaviourOptions {
   readonly syncsPerVote: number;
   /** If true, a restarted node skips most of its election timeout once two peers are connected (etcd). */
   readonly advanceOnRestart: boolean;
+  /** If true, a leader that is stopped gracefully first transfers its leadership (etcd). The command `stop` applies it. */
+  readonly transferOnStop: boolean;
 }
 
 /** The behaviour that the Raft paper describes. A run that was recorded without these options had this behaviour. */
@@ -53,6 +55,7 @@ export const DEFAULT_BEHAVIOUR_OPTIONS: BehaviourOptions = {
   syncsPerAppend: 1,
   syncsPerVote: 1,
   advanceOnRestart: false,
+  transferOnStop: false,
 };
 
 export const SYNCS_PER_WRITE_MAX = 20;

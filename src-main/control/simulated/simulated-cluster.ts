@@ -200,10 +200,12 @@ export class SimulatedCluster implements ControllableCluster {
     return this.#simulation.record(createOperatorEvent(command, origin, failure));
   }
 
-  inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
+  inject(fault: Fault, cause?: EventId, forMs?: number, beforeStop?: () => Promise<void>): Promise<FaultId> {
+    const forNs = forMs === undefined ? undefined : forMs * MS;
+    if (fault.type === 'stop' && beforeStop) return this.#book.stopAfter(beforeStop, fault, cause, forNs);
     return attempt(() => {
       assertCrashPointReachable(this.protocol, fault);
-      return this.#book.inject(fault, cause, forMs === undefined ? undefined : forMs * MS);
+      return this.#book.inject(fault, cause, forNs);
     });
   }
 

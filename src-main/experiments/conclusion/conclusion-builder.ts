@@ -11,6 +11,7 @@ import type { RealRun } from '../model/real-run.ts';
 import type { MeasureTitleAndUnit, StatedLimit, TrialChecks } from '../model/results.ts';
 import { mean } from '../statistics/quantiles.ts';
 import { isOnlySimulated, type ExperimentOutline } from '../trials/experiment.ts';
+import { canRunTrialsOnSystem } from '../trials/trial-systems.ts';
 import type { GridPointOutline } from '../trials/grid-points.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import { readScenarioNames } from '../trials/scenario-texts.ts';
@@ -32,6 +33,7 @@ interface ConcludedPoint extends TimedPoint, Pick<Row, 'labels'> {
   readonly hasGroups: boolean;
   readonly checks: TrialChecks;
   readonly violatedRules: readonly string[];
+  readonly outline: GridPointOutline;
   readonly rows: ReadonlyMap<string, Row>;
 }
 
@@ -54,6 +56,7 @@ export class ConclusionBuilder {
       hasGroups: readScenarioNames(point.text).cluster.groups !== undefined,
       checks: countChecks(trials),
       violatedRules: [...new Set(trials.flatMap(listViolatedRules))],
+      outline: point,
       facts: readScenarioFacts(point.text),
       trials: trials.length,
       simulatedMs: mean(trials.flatMap(({ simulatedMs }) => simulatedMs ?? [])),
@@ -96,6 +99,12 @@ export class ConclusionBuilder {
     const others = measure.id === primary?.id ? secondary : [];
     const real = points.filter((point) => !point.isOnlySimulated);
     const violation = points.some(({ checks }) => checks.violated > 0) ? [this.describeSafety()] : [];
+    const canRunOn = (system: string): boolean =>
+      canRunTrialsOnSystem(
+        real.map(({ outline }) => outline),
+        this.#measures.map(({ id }) => id),
+        system,
+      );
     return {
       sentences: violation.concat(
         writeConclusion(rows, measure, isComplete, {
@@ -108,7 +117,7 @@ export class ConclusionBuilder {
       ),
       clientNotes: writeClientNotes(rows, measure, engine),
       limits: limits.map(({ id }) => ({ id, text: SIMULATION_LIMITS[id].text })),
-      realRun: engine === 'simulation' && isComplete ? planRealRun(real, limits) : null,
+      realRun: engine === 'simulation' && isComplete ? planRealRun(real, limits, canRunOn) : null,
     };
   }
 }

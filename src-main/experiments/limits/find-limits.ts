@@ -1,6 +1,5 @@
 /** Finds the limits that one measure of an experiment depends on. */
 import { fractionSchema } from '../../scenarios/language/amounts.ts';
-import { isFollowerTarget } from '../../scenarios/language/names.ts';
 import {
   imitatesPacketLoss,
   profileHasLimit,
@@ -34,8 +33,6 @@ const LARGE_VALUE_BYTES = 16_384;
 const CALM_FIELDS: ReadonlySet<string> = new Set(['at', 'after', 'wait', 'workload', 'transfer', 'end']);
 const NODE_FAULTS = ['kill', 'stop', 'pause', 'isolate', 'partition', 'slowDisk', 'slowApply', 'cpuStall'];
 const LINK_FAULTS = ['delay', 'loss', 'rate', 'clog'];
-/** The measures that include an append to the log, besides the latency and the throughput of writes. */
-const APPEND_TIMES = ['unavailable', 'leaderless', 'firstCommit', 'downtime', 'outage', 'catchUp'];
 
 /** If several limits can hide an effect, the conclusion names the first. */
 const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
@@ -89,17 +86,7 @@ const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
       facts.workload['sendTo'] !== 'leader' && treatsNodesDifferently(facts);
     return isOfClients && points.some(isUneven) ? listParameters(points) : undefined;
   },
-  'graceful-stop': (points, measure) =>
-    isTimed(measure) && points.some(({ facts }) => mayStopLeader(facts)) ? listParameters(points) : undefined,
   'uncompared-profile': (points, measure) => (isTimed(measure) && points.length > 0 ? [] : undefined),
-  'log-store': (points, { id }) => {
-    const isSlowed = ({ facts }: LimitedPoint): boolean =>
-      toFields(facts.cluster['options'])['syncsPerAppend'] !== 1 &&
-      listFaults(facts, 'slowDisk', 'slow-disk').length > 0;
-    return (getOperationKind(id) === 'write' || APPEND_TIMES.includes(id)) && points.some(isSlowed)
-      ? []
-      : undefined;
-  },
   'packet-loss': (points) =>
     points
       .flatMap(({ facts }) => listFaults(facts, 'loss', 'loss'))
@@ -176,14 +163,4 @@ function treatsNodesDifferently({ cluster, steps }: ScenarioFacts): boolean {
     cluster['zones'] !== undefined ||
     steps.some((step) => [...NODE_FAULTS, ...LINK_FAULTS].some((name) => sparesSome(step[name])))
   );
-}
-
-/** True unless every `stop` names a follower, or a node other than the one that the last transfer made the leader. */
-function mayStopLeader({ steps }: ScenarioFacts): boolean {
-  return steps.some(({ stop }, at) => {
-    const target = toFields(stop)['node'] ?? stop;
-    if (typeof target !== 'string' || isFollowerTarget(target)) return false;
-    const successor = steps.slice(0, at).findLast(({ transfer }) => transfer !== undefined)?.['transfer'];
-    return successor === undefined || [successor, 'leader', 'all', 'random'].includes(target);
-  });
 }

@@ -16,8 +16,16 @@ export interface TimedPoint {
   readonly simulatedMs: number;
 }
 
-/** Returns null if the scenarios need the simulation. */
-export function planRealRun(points: readonly TimedPoint[], limits: readonly AppliedLimit[]): RealRun | null {
+/**
+ * Returns null if the scenarios need the simulation.
+ *
+ * @param canRunOn Says whether a real system can run the experiment. If it cannot, the plan uses the lab's own nodes.
+ */
+export function planRealRun(
+  points: readonly TimedPoint[],
+  limits: readonly AppliedLimit[],
+  canRunOn: (system: string) => boolean,
+): RealRun | null {
   if (points.length === 0 || !points.every(({ facts }) => facts.canRunOnProcesses)) return null;
   const trials = Math.min(REAL_TRIALS, Math.max(...points.map((point) => point.trials)));
   const roundMs = points.reduce(
@@ -27,7 +35,8 @@ export function planRealRun(points: readonly TimedPoint[], limits: readonly Appl
   );
   const checks = limits.map(({ id }) => SIMULATION_LIMITS[id].checkedOn);
   const [system, ...otherSystems] = new Set(points.map(({ facts }) => getImitatedSystem(facts.profile)));
-  const needsSystem = checks.includes('system') && system !== undefined && otherSystems.length === 0;
+  const needsSystem =
+    checks.includes('system') && system !== undefined && otherSystems.length === 0 && canRunOn(system);
   return {
     trials,
     seconds: Number.isFinite(roundMs) ? (trials * roundMs) / 1_000 : null,

@@ -12,7 +12,7 @@ import { countMembers, getLongestRoundTripMs, type Layout } from './layouts.ts';
 import { FAST_FSYNC_MS, getMeasuredRange } from './model-range.ts';
 import { WITHIN_ZONE_MS } from './network.ts';
 import { countFewestFsyncs, isShortScrape, MONTH_SECONDS, WRITE_STALL_MS } from './stalls.ts';
-import { SYNCS_PER_COMMIT, TRACED_STORES } from './syncs.ts';
+import { SYNCS_PER_COMMIT, SYNC_SOURCES } from './syncs.ts';
 import { getRealSystem, getTimeoutMs } from './timers.ts';
 import { listExceededLimits } from './vendor-limits.ts';
 
@@ -32,7 +32,7 @@ export function listWarnings(inputs: PlanInputs, given: Layout): string[] {
     );
   if (request.system === 'consul' && request.fsync !== undefined)
     warnings.push(
-      'The plan syncs twice per append, as upgraded Consul servers do. A new server syncs once, so its writes are faster.',
+      'The plan is for the WAL log store. A server that was upgraded from before Consul 1.20 keeps BoltDB, which syncs twice per append, so its writes are slower.',
     );
   if (scraped !== undefined)
     warnings.push(
@@ -104,10 +104,11 @@ function describeDisk({ request, disk, fsyncMs }: PlanInputs): string {
 }
 
 function describeSyncs({ request: { system }, syncs }: PlanInputs): string {
-  const counts = `An append takes ${pluralize(syncs.perAppend, 'fsync')} and a vote takes ${syncs.perVote}, as traced on ${TRACED_STORES[system]}.`;
+  const counts = `An append takes ${pluralize(syncs.perAppend, 'fsync')} and a vote takes ${syncs.perVote}, ${SYNC_SOURCES[system]}.`;
   const database = `${SYNCS_PER_COMMIT} fsyncs of the database, which the plan adds to the simulated latency`;
   if (system === 'etcd')
     return `${counts} A write that closely follows another can also wait for ${database}.`;
+  if (system === 'consul') return counts;
   return `${counts} The WAL log store was not traced.${system === 'vault' ? ` A write also waits for ${database}.` : ''}`;
 }
 

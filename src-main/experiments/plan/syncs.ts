@@ -8,12 +8,12 @@ export const SYNCS_PER_COMMIT = 2;
 /** etcd commits its database this long after the previous commit has ended (`--backend-batch-interval`). */
 const ETCD_COMMIT_PAUSE_MS = 100;
 
-/** The version and the log store on which the counts in each profile were traced. */
-export const TRACED_STORES: Readonly<Record<PlanSystem, string>> = {
-  etcd: 'the write-ahead log of etcd 3.4.23',
-  consul: 'the BoltDB log store of Consul 1.7.3',
-  nomad: 'the BoltDB log store of Nomad 1.11.3',
-  vault: 'the BoltDB log store of Vault 2.0.1',
+/** Where the counts in each profile come from. */
+export const SYNC_SOURCES: Readonly<Record<PlanSystem, string>> = {
+  etcd: 'as traced on the write-ahead log of etcd 3.4.23',
+  consul: 'according to the documentation and the source of the WAL log store, which was not traced',
+  nomad: 'as traced on the BoltDB log store of Nomad 1.11.3',
+  vault: 'as traced on the BoltDB log store of Vault 2.0.1',
 };
 
 export interface SyncCounts {

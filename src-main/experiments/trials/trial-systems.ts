@@ -1,13 +1,14 @@
 /** Prepares an experiment's trials for a system other than the lab's own nodes, such as an installed etcd. */
 import { isDeepStrictEqual } from 'node:util';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { parseScenario } from '../../scenarios/scenario.ts';
 import { findRunSystem, readMeasurableSystem, readSystem } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { System } from '../../systems/system.ts';
 import type { OneGroupMeasureId } from '../measures/definitions.ts';
 import { explainUnobservableMeasure } from '../measures/evidence.ts';
 import { assertEngineSupportsTrials, type Experiment } from './experiment.ts';
-import type { ExperimentGridPoint } from './grid-points.ts';
+import { getGridPointSetup, type ExperimentGridPoint } from './grid-points.ts';
 
 /** A system cannot run the selected grid points or measures. The message ends with a remedy that names a flag. */
 export class UnsupportedTrialsError extends FileError {
@@ -40,6 +41,8 @@ export function switchExperimentSystem(experiment: Experiment, id: string): Expe
     points: experiment.points.map((point) => ({ ...point, systemId: id })),
   };
 }
+
+type WrittenPoint = Pick<ExperimentGridPoint, 'labels' | 'text' | 'scenario' | 'options'>;
 
 interface PreparedExperiment {
   readonly experiment: Experiment;
@@ -98,9 +101,33 @@ export async function prepareExperiment(
   return { experiment: { ...written, points }, notes: [...notes] };
 }
 
+/** True if `prepareExperiment` would accept these grid points and measures on a system, once it is installed. */
+export function canRunTrialsOnSystem(
+  outlines: readonly Pick<ExperimentGridPoint, 'labels' | 'text'>[],
+  measures: readonly string[],
+  id: string,
+): boolean {
+  try {
+    const system = readSystem(id);
+    const points = outlines.map(({ labels, text }) => {
+      const scenario = parseScenario('scenario', text);
+      return { labels, text, scenario, ...getGridPointSetup(scenario) };
+    });
+    assertObservable({ measures }, system);
+    assertDistinct(
+      system,
+      points.map((point) => ({ ...point, ...adaptGridPoint({ title: '', points }, point, system, false) })),
+    );
+    return true;
+  } catch (error) {
+    if (error instanceof FileError) return false;
+    throw error;
+  }
+}
+
 function adaptGridPoint(
-  { title, points }: Experiment,
-  { scenario, labels, options: asWritten }: ExperimentGridPoint,
+  { title, points }: { readonly title: string; readonly points: readonly WrittenPoint[] },
+  { scenario, labels, options: asWritten }: WrittenPoint,
   system: System,
   keepsProfile: boolean,
 ): Pick<ExperimentGridPoint, 'profile' | 'options'> & { readonly note: string } {
@@ -149,7 +176,10 @@ function readOption(options: object, name: string): unknown {
   return (options as Readonly<Record<string, unknown>>)[name];
 }
 
-function assertObservable({ measures }: Experiment, { name, coverage }: System): void {
+function assertObservable(
+  { measures }: { readonly measures: readonly string[] },
+  { name, coverage }: System,
+): void {
   const missing = measures.flatMap((id) => {
     const reason = explainUnobservableMeasure(id as OneGroupMeasureId, coverage);
     return reason === undefined ? [] : [{ id, reason }];
@@ -163,8 +193,8 @@ function assertObservable({ measures }: Experiment, { name, coverage }: System):
 }
 
 /** Refuses grid points that differ only in a profile or in options that make no difference to the system. */
-function assertDistinct({ name }: System, points: readonly ExperimentGridPoint[]): void {
-  const seen = new Map<string, ExperimentGridPoint>();
+function assertDistinct({ name }: System, points: readonly WrittenPoint[]): void {
+  const seen = new Map<string, WrittenPoint>();
   for (const point of points) {
     const { scenario, options, labels } = point;
     const key = JSON.stringify([{ ...scenario, cluster: { ...scenario.cluster, profile: '', options } }]);

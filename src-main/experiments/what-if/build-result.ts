@@ -133,9 +133,7 @@ function listLimits({ experiment }: WhatIfPlan, { id, unit }: WhatIfMeasure): st
   if (baseline === undefined || unit !== 'ms') return [];
   const point = { labels: {}, facts: readScenarioFacts(baseline.text), median: null, isOverloaded: false };
   return findLimits([point], { id: id === 'write-latency' ? 'commitLatencyP99' : id, title: '', unit })
-    .filter(
-      (limit) => limit.id === 'packet-loss' || (limit.id === 'log-store' && baseline.system === undefined),
-    )
+    .filter((limit) => limit.id === 'packet-loss')
     .map((limit) => SIMULATION_LIMITS[limit.id].text);
 }
 

@@ -99,9 +99,12 @@ function getTiming({ fromNs, toNs }: FaultRow, startNs: number, { info }: RunRow
 
 /** Returns the faults that the clause about a leader that went down names: its own, and the same on other nodes. */
 function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): FaultRow[] {
+  const [loss] = selectClaims(incident.claims, 'leader-lost');
+  if (loss?.how === 'transferred')
+    return faults.filter(({ type, targets }) => type === 'stop' && targets.includes(loss.node));
   const own = listLeaderDownFaults(incident, faults);
   // The clause names only the leader if it went down after the outage had begun.
-  if (selectClaims(incident.claims, 'leader-lost')[0]?.reportedNs !== undefined) return own;
+  if (loss?.reportedNs !== undefined) return own;
   const isJoint = (fault: FaultRow, one: FaultRow): boolean =>
     Math.abs(fault.fromNs - one.fromNs) < WINDOW_NS.simultaneous &&
     mergeAlikeFaults([fault, one]).length === 1;

@@ -102,7 +102,10 @@ export function findTriggers(period: LeaderlessPeriodRow, run: RunRows): readonl
   const near = {
     periods: run.periods.filter(isNear),
     stalls: run.stalls.filter(isNear),
-    faults: run.faults.filter(({ fromNs }) => sinceNs <= fromNs && fromNs <= period.fromNs),
+    faults: run.faults.filter(
+      (fault) =>
+        (sinceNs <= fault.fromNs && fault.fromNs <= period.fromNs) || isHandingOver(fault, period, coverage),
+    ),
   };
   return findIncidents(near, coverage).find(({ periods }) => periods[0] === period)?.triggers ?? [];
 }
@@ -156,7 +159,11 @@ function groupOutages(
     const { fromNs, toNs } = phase;
     const isPeriod = 'leader' in phase;
     const isTriggered = faults.some((fault) => mayTrigger(fault, fromNs, WINDOW_NS.faultApplied));
-    const triggers = isTriggered ? take((fault) => mayTrigger(fault, fromNs, getTogetherNs(coverage))) : [];
+    const triggers = take(
+      (fault) =>
+        (isTriggered && mayTrigger(fault, fromNs, getTogetherNs(coverage))) ||
+        (isPeriod && isHandingOver(fault, phase, coverage)),
+    );
     // A fault that blocks may be harmless beside one that slows, but it explains a lost leader better than an earlier one.
     const slowedWithinNs = isTriggered && isPeriod ? WINDOW_NS.faultApplied : WINDOW_NS.faultShows;
     const others = take(
@@ -190,6 +197,16 @@ function groupOutages(
 
 function mayTrigger(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds): boolean {
   return isActiveAt(fault, atNs) && atNs - fault.fromNs <= withinNs && canBlockLeader(fault);
+}
+
+/** True for the stop of the lost leader, which can transfer its leadership for several round trips before it exits. */
+function isHandingOver(fault: FaultRow, period: LeaderlessPeriodRow, coverage: Coverage): boolean {
+  return (
+    fault.type === 'stop' &&
+    !hasServerClocks(coverage) &&
+    haltsLeader(fault, period.leader) &&
+    isActiveAt(fault, period.fromNs)
+  );
 }
 
 function hasJustSlowed(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds): boolean {

@@ -49,7 +49,7 @@ export function parseFollowerCount(target: NodeTarget): number | undefined {
   return COUNTED_FOLLOWERS.test(target) ? Number.parseInt(target, 10) : undefined;
 }
 
-export function isFollowerTarget(target: NodeTarget): boolean {
+function isFollowerTarget(target: NodeTarget): boolean {
   return target === 'follower' || target === 'followers' || COUNTED_FOLLOWERS.test(target);
 }
 

@@ -8,6 +8,7 @@ import {
   isLinkFault,
   type InjectedFault,
   type Fault,
+  type FaultOf,
   type LinkName,
   type LinkFault,
   type NodeFault,
@@ -71,6 +72,23 @@ export class SimulatedFaults<Node extends FaultableNode = SimNode> {
     // A clock step is instantaneous.
     if (fault.type === 'clock-step') this.#lift([acting], cause);
     return acting.id;
+  }
+
+  /** Starts a `stop` fault now, and stops its node once `prepare` has finished. `forNs` counts from that shutdown. */
+  async stopAfter(
+    prepare: () => Promise<void>,
+    fault: FaultOf<'stop'>,
+    cause?: EventId,
+    forNs?: Nanoseconds,
+  ): Promise<FaultId> {
+    this.#active.assertCanStart(fault);
+    const node = this.#world.node(fault.node);
+    const forMs = forNs === undefined ? undefined : forNs / 1e6;
+    const { id } = this.#active.start(fault, { cause, forMs }, () => ({ downNs: forNs, inbound: undefined }));
+    await prepare();
+    // Another command may have killed, restarted or removed the node in the meantime.
+    if (node.alive && this.#active.get(id) !== undefined) node.stop(cause);
+    return id;
   }
 
   /**

@@ -32,7 +32,10 @@ export const consul = defineExternalSystem({
   },
   settableOptions: ['electionTimeoutMs'],
   adaptOptions: (options, members) => adaptHashicorpOptions(name, options, members),
-  getVersionOptions: (version) => ({ preVote: hasFeature(version, 'preVote') }),
+  getVersionOptions: (version) => ({
+    preVote: hasFeature(version, 'preVote'),
+    syncsPerAppend: hasFeature(version, 'walLogStore') ? 1 : 2,
+  }),
   carry: async (wire, cluster) => (await import('./carrier.ts')).carryConsul(wire, cluster),
   connect: () => (member, events) => new HttpConnection(member, events, performOperation, 'read-index'),
 });

@@ -11,7 +11,7 @@ export const CONSUL_PROGRAM: ProgramDescription = {
 };
 
 /** The minor version of Consul 1 that introduced each feature. */
-const INTRODUCED_IN = { jsonLogs: 7, grpcTls: 14, preVote: 20 } as const;
+const INTRODUCED_IN = { jsonLogs: 7, grpcTls: 14, preVote: 20, walLogStore: 20 } as const;
 
 export function hasFeature(version: string, feature: keyof typeof INTRODUCED_IN): boolean {
   return isAtLeastMinor(version, INTRODUCED_IN[feature]);

@@ -98,7 +98,12 @@ function listFlags(
   peers: readonly EtcdPeer[],
   options: ProtocolOptions,
 ): string[] {
-  const { preVote = false, snapshotEveryEntries } = options as {
+  const {
+    preVote = false,
+    advanceOnRestart = true,
+    snapshotEveryEntries,
+  } = options as {
+    advanceOnRestart?: boolean;
     preVote?: boolean;
     snapshotEveryEntries?: number;
   };
@@ -116,6 +121,7 @@ function listFlags(
     'heartbeat-interval': options.heartbeatMs,
     'election-timeout': options.electionTimeoutMs.min,
     'pre-vote': preVote,
+    'initial-election-tick-advance': advanceOnRestart,
     ...(snapshotEveryEntries ? { 'snapshot-count': snapshotEveryEntries } : {}),
     logger: 'zap',
     'log-outputs': 'stderr',

@@ -42,7 +42,13 @@ export const etcd = defineExternalSystem({
     const isTooOld = 'version' in found && /^(?:[0-2]\.|3\.[0-3]\.)/.test(found.version);
     return isTooOld ? { missing: `${found.file} is etcd ${found.version}. ${ETCD_PROGRAM.install}` } : found;
   },
-  settableOptions: ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'snapshotEveryEntries'],
+  settableOptions: [
+    'electionTimeoutMs',
+    'heartbeatMs',
+    'preVote',
+    'advanceOnRestart',
+    'snapshotEveryEntries',
+  ],
   adaptOptions,
   carry: async (wire, cluster) => (await import('./carrier.ts')).carryEtcd(wire, cluster),
   connect: () => (member, events) => new EtcdConnection(member, events),
@@ -68,5 +74,10 @@ function adaptOptions(options: ProtocolOptions, members: number): ProtocolOption
       'invalid-setup',
       `etcd needs whole milliseconds, and an election timeout between ${HEARTBEATS_PER_TIMEOUT_MIN} heartbeats and ${ELECTION_TIMEOUT_MS_MAX / 1000} s. These options have a timeout of ${min} ms and a heartbeat every ${heartbeatMs} ms.`,
     );
-  return { ...options, clientSessions: false, electionTimeoutMs: { min, max: 2 * min } };
+  return {
+    ...options,
+    clientSessions: false,
+    transferOnStop: true,
+    electionTimeoutMs: { min, max: 2 * min },
+  };
 }

@@ -4,9 +4,7 @@ export type SimulationLimitId =
   | 'cpu-time'
   | 'bytes'
   | 'leader-clients'
-  | 'graceful-stop'
   | 'uncompared-profile'
-  | 'log-store'
   | 'packet-loss'
   | 'separate-links'
   | 'even-arrivals'
@@ -43,23 +41,11 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
     checkedOn: 'system',
     profiles: ['etcd', 'consul', 'nomad'],
   },
-  'graceful-stop': {
-    subject: 'the leadership transfer of a normal stop',
-    text: 'On a normal stop, a real etcd leader first transfers its leadership, which takes milliseconds. The profile does not, so its followers wait for a timeout. To imitate etcd, use the steps "let: { $old: leader }", "transfer: follower" and "stop: $old".',
-    checkedOn: 'system',
-    profiles: ['etcd'],
-  },
   'uncompared-profile': {
     subject: 'much of the real systems',
     text: 'The profiles of CockroachDB, TiKV, InfluxDB and Vault imitate only timers and Raft options, and were never compared with those systems.',
     checkedOn: null,
     profiles: ['cockroachdb', 'tikv', 'influxdb', 'vault'],
-  },
-  'log-store': {
-    subject: 'the log store of a new Consul server',
-    text: 'The profile syncs twice per append, as upgraded Consul servers do. For a new server, set the option "syncsPerAppend: 1".',
-    checkedOn: null,
-    profiles: ['consul'],
   },
   'packet-loss': {
     subject: 'the retransmissions of TCP',

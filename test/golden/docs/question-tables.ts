@@ -18,10 +18,7 @@ const SHOWN_IF = {
     'The size of the values varies, or a latency or the throughput is measured with values of 16 KiB or more.',
   'leader-clients':
     'The clients are measured with the profile of etcd, Consul or Nomad, with zones or a fault on some of the nodes, and without `sendTo: leader`.',
-  'graceful-stop': 'The profile is `etcd`, and a step may stop the leader.',
   'uncompared-profile': 'A time or the throughput is measured with one of these profiles.',
-  'log-store':
-    'The profile is `consul`, a step slows down a disk, and the measure includes a write to the log.',
   'packet-loss': 'A `loss` step drops a share of the messages of all types.',
   'separate-links':
     'A latency or the throughput is measured against the number of nodes, with the fault `rate`.',

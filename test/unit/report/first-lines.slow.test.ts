@@ -41,14 +41,11 @@ const workload = { clients: 4, perSecond: 40 };
 
 describe('a simulated run with the profile of etcd', () => {
   const slowFollower = [{ after: '1s', slowDisk: { node: 'follower', write: '200ms' }, for: '2s' }];
-  const stopAfter = (...steps) => [{ after: '1s', let: { $old: 'leader' } }, ...steps, { stop: '$old' }];
 
   it.each([
     ['a slow follower', 'etcd', {}, slowFollower, 'always call the leader'],
-    ['a stopped leader', 'etcd', {}, stopAfter(), 'first transfers its leadership'],
     ['clients that call the leader', 'etcd', { sendTo: 'leader' }, slowFollower, undefined],
-    ['a stop after a transfer', 'etcd', {}, stopAfter({ transfer: 'follower' }), undefined],
-    ['another profile', 'raft-paper', {}, [...slowFollower, ...stopAfter()], undefined],
+    ['another profile', 'raft-paper', {}, slowFollower, undefined],
   ])('with %s names a limit only if it applies', async (_, profile, route, steps, limit) => {
     const { caveats, printed } = await run({
       cluster: { nodes: 3, profile },
@@ -56,22 +53,55 @@ describe('a simulated run with the profile of etcd', () => {
       steps,
     });
     for (const text of [caveats.join(' '), printed])
-      expect(/always call the leader|first transfers its leadership/.exec(text)?.[0]).toBe(limit);
+      expect(/always call the leader/.exec(text)?.[0]).toBe(limit);
+  });
+
+  it.each([
+    [{}, {}, true],
+    [{ protocol: 'paxos' }, {}, false],
+    [{}, { snapshot: 'all' }, false],
+  ])('with %j and %j suggests a real etcd only if that can run it', async (cluster, step, isSuggested) => {
+    const steps = [...slowFollower, { after: '2s', ...step, ...(!('snapshot' in step) && { end: 'run' }) }];
+    const { printed, stderr } = await run({
+      cluster: { nodes: 3, profile: 'etcd', ...cluster },
+      workload,
+      steps,
+    });
+    expect(printed).toContain('always call the leader');
+    expect(`${printed}${stderr}`.includes('--system etcd')).toBe(isSuggested);
+  });
+
+  it.each([
+    {},
+    {
+      zones: {
+        nodes: { a: 1, b: 1, c: 1 },
+        roundTrips: { a: { b: '100ms', c: '100ms' }, b: { c: '100ms' } },
+        clients: 'a',
+      },
+    },
+  ])('reports the stop of its leader and the transfer as one incident: %j', async (zones) => {
+    const steps = [
+      { after: '1s', stop: 'leader' },
+      { after: '2s', end: 'run' },
+    ];
+    const { printed, incidents } = await run({
+      cluster: { nodes: 3, profile: 'etcd', ...zones },
+      workload,
+      steps,
+    });
+    expect(printed).toContain('had a graceful shutdown. The checks found no violation.');
+    expect(incidents).toHaveLength(1);
+    expect(JSON.stringify(incidents)).toMatch(/n\d transferred leadership to n\d and was stopped\./);
   });
 });
 
 it.each([
-  [{ profile: 'consul' }, { slowDisk: { node: 'all', write: '10ms' } }, 'syncsPerAppend: 1'],
-  [
-    { profile: 'consul', options: { syncsPerAppend: 1 } },
-    { slowDisk: { node: 'all', write: '10ms' } },
-    undefined,
-  ],
   [{}, { loss: { on: 'all', share: '10%' } }, 'packet loss into delay'],
   [{}, { loss: { on: 'to follower', share: '100%' } }, undefined],
 ])('names the limit of a run with %j and %j only if it applies', async (cluster, fault, limit) => {
   const { printed } = await run({ cluster: { nodes: 3, ...cluster }, workload, steps: [fault] });
-  expect(/syncsPerAppend: 1|packet loss into delay/.exec(printed)?.[0]).toBe(limit);
+  expect(/packet loss into delay/.exec(printed)?.[0]).toBe(limit);
 });
 
 const end = (after: string) => ({ after, end: 'run' });

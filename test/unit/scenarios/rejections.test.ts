@@ -22,7 +22,7 @@ const CASES: readonly (readonly [steps: string[], code: string, words: string])[
   [['clockFreeze: n2', 'clockDrift: { node: n2, rate: 1.01 }'], 'fault-conflict', 'conflicts with fault f1'],
   [['fullDisk: n2'], 'not-supported', 'needs real disks'],
   [['demote: follower', 'leave: joint'], 'not-joint', 'not in a joint configuration'],
-  [['campaign: n1'], 'rejected-by-node', 'already the leader of term 1'],
+  [['forgetLeader: n1'], 'rejected-by-node', 'is the leader of term 1'],
   [['demote: follower', 'promote: n1'], 'invalid-membership-change', 'already a voter'],
   [['options: { reads: lease }'], 'invalid-options', 'cannot be changed'],
   [['wipedDisk: n2', 'restart: n2'], 'start-failed', 'it has lost votes and entries'],

@@ -154,7 +154,9 @@ function describeHarmlessRun({ info, incidents, incidentCount, slowdowns }: RunR
   if (incidentCount === 0)
     return info.coverage.faults === 'full' ? 'no fault was injected' : 'faults are not recorded';
   const effects = incidents.flatMap(({ faults }) => faults.map(({ effect }) => effect));
-  if (effects.length === 0 || slowdowns.length > 0) return undefined;
+  // In such a run, an "outage" is the leadership transfer of a graceful stop, which the headline has covered.
+  if (effects.length === 0 || slowdowns.length > 0 || effects.some(({ kind }) => kind === 'outage'))
+    return undefined;
   const subject = effects.length === 1 ? 'the fault' : 'the faults';
   if (incidentCount === incidents.length && effects.every(({ kind }) => kind === 'none'))
     return `${subject} had no measured effect on writes`;

@@ -88,6 +88,10 @@ export const OPTION_DESCRIPTIONS: Readonly<Record<keyof AllProtocolOptions, Opti
     purpose: 'a restarted node skips most of its election timeout once two peers are connected',
     source: 'etcd',
   },
+  transferOnStop: {
+    purpose: 'a leader that is stopped transfers its leadership first; needs a single Raft group',
+    source: 'etcd',
+  },
   stickyUntilTimeout: {
     purpose: 'with `checkQuorum`, a follower refuses votes until its own election timer fires',
     source: 'hashicorp/raft',

@@ -124,7 +124,10 @@ export const STEP_DOCS: Readonly<
     says: 'like `put`, but writes only if the key’s value is `from`',
   },
   delete: { examples: ['delete: { key: x }'], says: 'like `put`, but deletes the key' },
-  campaign: { examples: ['campaign: n2'], says: 'makes the node start an election immediately' },
+  campaign: {
+    examples: ['campaign: n2'],
+    says: 'makes the node start an election immediately. Does nothing if the node is already the leader',
+  },
   forgetLeader: { examples: ['forgetLeader: n2'], says: 'makes the node forget the current leader' },
   forceNewCluster: {
     examples: ['forceNewCluster: n2'],

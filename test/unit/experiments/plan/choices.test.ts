@@ -174,8 +174,8 @@ it.each([
   [{ system: 'consul', fsync: { ms: 10 } }, true],
   [{ system: 'consul' }, false],
   [{ system: 'etcd', fsync: { ms: 10 } }, false],
-] as const)('names the log store of a new Consul only for a given disk: %j', (request, isNamed) => {
+] as const)('names the log store of an upgraded Consul only for a given disk: %j', (request, isNamed) => {
   const zones = [{ name: 'a', members: 3 }];
   const warnings = listWarnings(resolveInputs({ ...request, zones, roundTrips: [] }), zones);
-  expect(warnings.join().includes('A new server syncs once')).toBe(isNamed);
+  expect(warnings.join().includes('keeps BoltDB')).toBe(isNamed);
 });

@@ -73,16 +73,64 @@ describe('a simulated answer', () => {
     expect(limits).toEqual(['cpu-time']);
   });
 
-  it('says that a real etcd leader transfers its leadership before it stops', async () => {
-    const scenario = crash({ nodes: 3, profile: 'etcd' }, { after: '1s', stop: 'leader' });
-    const { conclusion, printed, hints } = await answer({
-      title: 'When <leader> stops',
-      scenario,
-      measures: ['election'],
+  it.each([
+    ['it can run the experiment', {}, [], {}, true],
+    ['the protocol is Paxos', { protocol: 'paxos' }, [], {}, false],
+    ['it lacks a step', {}, [{ snapshot: 'all' }], {}, false],
+    ['it hides a measure', {}, [], { measures: ['writeLatency', 'commitRoundTrips'] }, false],
+    [
+      'it cannot vary the option',
+      { options: { clientSessions: '<x>' } },
+      [],
+      { grid: { x: [true, false] } },
+      false,
+    ],
+  ])('decides whether to suggest a real etcd if %s', async (_, cluster, step, fields, isSuggested) => {
+    const scenario = {
+      cluster: { nodes: 3, profile: 'etcd', ...cluster },
+      workload: { perSecond: 20 },
+      steps: [{ delay: { on: 'to n1', by: '5ms' } }, ...step, { after: '300ms', end: 'run' }],
+    };
+    const { limits, hints } = await answer({ scenario, measures: ['writeLatency'], ...fields });
+    expect(limits).toContain('leader-clients');
+    expect(hints.includes(' --system etcd ')).toBe(isSuggested);
+  });
+
+  it.each([
+    ['consul', 102],
+    ['consul-documented', 202],
+  ])('gives %s the syncs of its log store', async (profile, ms) => {
+    const steps = [
+      { slowDisk: { node: 'all', write: '50ms' } },
+      { after: '1s', workload: { perSecond: 2 } },
+      { after: '2s', end: 'run' },
+    ];
+    const { conclusion } = await answer({
+      scenario: { cluster: { nodes: 3, profile }, steps },
+      measures: ['writeLatency'],
     });
-    expect(conclusion[0]).toMatch(/^In the simulation, the median time to elect a new leader was/);
-    expect(printed).toMatch(/"transfer: follower".*"When <leader> stops" ran/);
-    expect(hints).toContain(' --system etcd ');
+    expect(conclusion[0]).toContain(` ${ms} ms`);
+  });
+
+  it('gives the message rate of one idle group', async () => {
+    const options = { heartbeatMs: '<ms>', electionTimeoutMs: { min: 1_000, max: 2_000 } };
+    const scenario = { cluster: { nodes: 5, options }, steps: [{ after: '5s', end: 'run' }] };
+    const { conclusion } = await answer({ scenario, grid: { ms: [10, 100] }, measures: ['clusterMessages'] });
+    // Each heartbeat takes four requests and four replies.
+    expect(conclusion[0]).toMatch(/\b800 per second.*\b80 per second/);
+  });
+
+  it('measures the leadership transfer of an etcd leader that stops', async () => {
+    const scenario = {
+      cluster: { nodes: 3, profile: 'etcd' },
+      steps: [
+        { after: '1s', stop: 'leader' },
+        { after: '1s', end: 'run' },
+      ],
+    };
+    const { conclusion, limits } = await answer({ scenario, measures: ['leaderless'] });
+    expect(conclusion[0]).toMatch(/ was \d\.\d+ ms/);
+    expect(limits).toEqual([]);
   });
 
   it('mentions the tail of the writes under message loss', async () => {

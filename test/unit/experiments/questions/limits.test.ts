@@ -16,8 +16,6 @@ const toPoints = (scenario, values, median = 1_000) =>
   }));
 
 const ETCD = 'cluster: { nodes: 3, profile: etcd }';
-const CONSUL = 'cluster: { nodes: 3, profile: consul, options: { syncsPerAppend: X } }';
-const SLOW_DISKS = 'steps: [{ slowDisk: { node: all, write: 10ms } }]';
 const RATE = 'workload: { perSecond: 50 }';
 const DELAY = '{ delay: { on: all, by: 10ms } }';
 const SLOW_FOLLOWER = 'steps: [{ slowDisk: { node: follower, write: X } }]';
@@ -49,10 +47,6 @@ it.each([
     [],
   ],
   ['writeLatency', `${RATE}, ${SLOW_FOLLOWER}`, [0, '200ms'], []],
-  ['election', `${ETCD}, steps: [{ X: leader }]`, ['kill', 'stop'], ['graceful-stop']],
-  ['election', `${ETCD}, steps: [{ transfer: n1 }, { stop: X }]`, ['n1'], ['graceful-stop']],
-  ['election', `${ETCD}, steps: [{ transfer: follower }, { stop: X }]`, ['$old'], []],
-  ['election', 'steps: [{ stop: X }]', ['leader'], []],
   ['unavailable', 'cluster: { nodes: X }, steps: [{ nemesis: { for: 9s } }]', [3, 4], ['intact-majority']],
   ['unavailable', 'steps: [{ nemesis: { for: X } }]', ['1s', '9s'], []],
   ['downtime', 'patience: X', ['50ms', '1s'], ['quick-retries']],
@@ -64,11 +58,6 @@ it.each([
     ['separate-links', 'cpu-time'],
   ],
   ['election', 'cluster: { profile: X }', ['etcd', 'tikv-documented'], ['uncompared-profile']],
-  ['writeLatency', `${CONSUL}, ${SLOW_DISKS}`, [2, 1], ['log-store']],
-  ['writeLatency', `${CONSUL}, ${SLOW_DISKS}`, [1], []],
-  ['writeLatency', `${CONSUL}, steps: [${DELAY}]`, [2], []],
-  ['detection', `${CONSUL}, ${SLOW_DISKS}`, [2], []],
-  ['writeLatency', `${ETCD}, ${SLOW_DISKS}`, [2], []],
   ['leaderChanges', 'steps: [{ loss: { on: all, share: X } }]', ['1%', '30%'], ['packet-loss']],
   ['leaderChanges', 'steps: [{ fault: { type: loss, share: X } }]', [0.1], ['packet-loss']],
   ['leaderChanges', 'steps: [{ loss: { on: all, share: X } }]', [0, '100%'], []],
@@ -82,19 +71,22 @@ it.each([
 });
 
 it('repeats an experiment on the system that has the missing behaviour, unless it needs the simulation', () => {
-  const limits = [{ id: 'graceful-stop', parameters: [] }];
-  expect(planRealRun(toPoints(ETCD, [1]), limits)).toMatchObject({
+  const limits = [{ id: 'leader-clients', parameters: [] }];
+  expect(planRealRun(toPoints(ETCD, [1]), limits, () => true)).toMatchObject({
     trials: 6,
     system: 'etcd',
     checksLimit: true,
   });
   expect(
-    planRealRun(toPoints('cluster: { nodes: 3, profile: X }', ['etcd', 'tikv']), limits).checksLimit,
+    planRealRun(toPoints('cluster: { nodes: 3, profile: X }', ['etcd', 'tikv']), limits, () => true)
+      .checksLimit,
   ).toBe(false);
-  expect(planRealRun(toPoints('cluster: { nodes: 3, groups: 10 }', [1]), [])).toBeNull();
+  expect(planRealRun(toPoints('cluster: { nodes: 3, groups: 10 }', [1]), [], () => true)).toBeNull();
 });
 
 it('does not invent the time of a real run for older results', () => {
   const points = toPoints(ETCD, [1]).map((point) => ({ ...point, simulatedMs: Number.NaN }));
-  expect(formatRealRunSize(planRealRun(points, []))).toBe('6 trials each, a few seconds per trial');
+  expect(formatRealRunSize(planRealRun(points, [], () => true))).toBe(
+    '6 trials each, a few seconds per trial',
+  );
 });

@@ -165,12 +165,11 @@ it('prints the advice and every warning on one screen, and the assumptions only 
 
 it.each([
   ['{ loss: { on: all, share: 20% } }', 'etcd', 'packet loss into delay'],
-  ['{ slowDisk: { node: all, write: 2s } }', 'consul', 'syncsPerAppend: 1'],
   ['{ slowDisk: { node: all, write: 2s } }', 'etcd', undefined],
 ])('names the limit of %s with the profile %s', async (step, system, limit) => {
   const { summary } = await answer(
     createModel({ system }, writeScenario(step, `nodes: 3, profile: ${system}`)),
     {},
   );
-  expect(/syncsPerAppend: 1|packet loss into delay/.exec(summary.join())?.[0]).toBe(limit);
+  expect(/packet loss into delay/.exec(summary.join())?.[0]).toBe(limit);
 });

@@ -55,15 +55,23 @@ it('leaves the profiles with the values of the article out of the menus, but fin
 });
 
 it('gives the variant with the values of the article the behaviour of its system', () => {
+  // Consul changed its log store, and with it the syncs of an append.
   const behaviourOf = (name: string) =>
-    Object.keys(DEFAULT_BEHAVIOUR_OPTIONS).map((option) => shipped(name)[option as keyof RaftOptions]);
+    Object.fromEntries(
+      Object.keys(DEFAULT_BEHAVIOUR_OPTIONS)
+        .filter((option) => option !== 'syncsPerAppend')
+        .map((option) => [option, shipped(name)[option as keyof RaftOptions]]),
+    );
   for (const name of ['cockroachdb', 'consul', 'etcd', 'influxdb', 'tikv']) {
     expect(behaviourOf(name), name).not.toEqual(behaviourOf('raft-paper'));
     expect(behaviourOf(`${name}-documented`), name).toEqual(behaviourOf(name));
   }
   for (const name of ['nomad', 'vault']) expect(behaviourOf(name), name).toEqual(behaviourOf('consul'));
   // The syncs of InfluxDB were not traced.
-  expect(behaviourOf('influxdb')).toEqual([...behaviourOf('consul').slice(0, -3), 1, 1, false]);
+  expect(behaviourOf('influxdb')).toEqual({ ...behaviourOf('consul'), syncsPerVote: 1 });
+  expect(
+    ['consul', 'consul-documented', 'nomad', 'vault'].map((name) => shipped(name).syncsPerAppend),
+  ).toEqual([1, 2, 2, 2]);
 });
 
 it('does not report the behaviour options as ignored by a real system', () => {
