@@ -4,6 +4,7 @@ import type { NodeId } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
 import type { PlannedFault } from './cause-faults.ts';
 import type { Notes } from './cluster-settings.ts';
+import type { OtherOptions } from './other-options.ts';
 
 /** A fault on a node of the scenario, in whole milliseconds from the start of the first fault. */
 export interface TimedFault {
@@ -21,6 +22,7 @@ interface ScenarioOutline extends Omit<Notes, 'caveats'> {
   readonly size: number;
   readonly profile: string;
   readonly settings: ReproducedSettings;
+  readonly otherOptions: OtherOptions;
   readonly leader: NodeId;
   readonly faults: readonly TimedFault[];
 }
@@ -55,6 +57,7 @@ export function formatScenario(outline: ScenarioOutline): string {
     `    electionTimeoutMs: { min: ${electionTimeoutMs.min}, max: ${electionTimeoutMs.max} }`,
     `    heartbeatMs: ${heartbeatMs}`,
     `    preVote: ${preVote}`,
+    ...Object.entries(outline.otherOptions).map(([name, value]) => `    ${name}: ${value}`),
     '',
     `workload: { clients: ${WORKLOAD.clients}, perSecond: ${WORKLOAD.perSecond} }`,
     '',

@@ -17,6 +17,7 @@ import { toFaults, planOtherOutages, type IncidentContext, type PlannedFault } f
 import { chooseProfile, chooseSettings, createKnown, toSettings } from './cluster-settings.ts';
 import type { Estimate, Notes, ProfileDefaults, Timers } from './cluster-settings.ts';
 import { formatScenario, WORKLOAD } from './format-scenario.ts';
+import { chooseConsulLogStore, chooseTransferOnStop, readLoggedOptions } from './other-options.ts';
 import { timeFaults, type ModelStyle } from './time-faults.ts';
 
 const NODES_MAX = 9;
@@ -86,6 +87,12 @@ export async function modelIncident(
       : { reason: `${planned.reason} The timers are only assumed, so give yours to what-if with --timers.` };
   }
 
+  const otherOptions = {
+    ...readLoggedOptions(logs, incident, notes),
+    ...(profile.name === 'consul' && chooseConsulLogStore(logs, preVote, notes)),
+    ...(profile.name === 'etcd' && chooseTransferOnStop(planned, incident, notes)),
+  };
+
   const leader = incident.lostLeader ?? findLeader(run, incident);
   const involved = [...(leader === undefined ? [] : [leader]), ...planned.map(({ server }) => server)];
   const { servers, size } = await listServers(ask, run, incident, involved, notes);
@@ -121,6 +128,7 @@ export async function modelIncident(
     size: size.value,
     profile: profile.name,
     settings,
+    otherOptions,
     leader: first,
     faults,
   };

@@ -100,6 +100,10 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
     /^election = (\d{1,9})ms$/,
     ([ms]) => [{ kind: 'begin' }, { kind: 'settings', settings: { electionTimeoutMs: Number(ms) } }],
   ],
+  [
+    /^snapshot count = (\d{1,9})$/,
+    ([count]) => [{ kind: 'settings', settings: { snapshotEveryEntries: Number(count) } }],
+  ],
   [/^initial cluster = (\S+)$/, ([cluster = '']) => clusterIn(cluster)],
   [
     /^(?:re)?start(?:ing)? (?:of )?member ([0-9a-f]+) in cluster ?([0-9a-f]*)/,
@@ -176,12 +180,28 @@ function urlsIn(fields: LogFields, name: string): string[] {
   return Array.isArray(urls) ? urls.filter((url): url is string => typeof url === 'string') : [];
 }
 
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value);
+}
+
 function settingsIn(fields: LogFields): LogFact[] {
   const heartbeatMs = parseGoDuration(getStringField(fields, 'heartbeat-interval'));
   const electionTimeoutMs = parseGoDuration(getStringField(fields, 'election-timeout'));
-  const preVote = fields['pre-vote'];
   if (heartbeatMs === undefined || electionTimeoutMs === undefined) return [];
-  const settings = { heartbeatMs, electionTimeoutMs, ...(typeof preVote === 'boolean' && { preVote }) };
+  const {
+    'pre-vote': preVote,
+    'initial-election-tick-advance': advanceOnRestart,
+    'snapshot-count': snapshotEveryEntries,
+    'snapshot-catchup-entries': snapshotKeepEntries,
+  } = fields;
+  const settings = {
+    heartbeatMs,
+    electionTimeoutMs,
+    ...(typeof preVote === 'boolean' && { preVote }),
+    ...(typeof advanceOnRestart === 'boolean' && { advanceOnRestart }),
+    ...(isCount(snapshotEveryEntries) && { snapshotEveryEntries }),
+    ...(isCount(snapshotKeepEntries) && { snapshotKeepEntries }),
+  };
   return [{ kind: 'settings', settings }];
 }
 

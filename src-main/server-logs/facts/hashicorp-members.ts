@@ -77,6 +77,13 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   ],
 ];
 
+/** Go prints an unsigned field in hexadecimal. */
+const VAULT_COUNTS = {
+  snapshotEveryEntries: /\bSnapshotThreshold:(0x[\da-f]{1,8})\b/,
+  snapshotKeepEntries: /\bTrailingLogs:(0x[\da-f]{1,8})\b/,
+  maxEntriesPerMessage: /\bMaxAppendEntries:(\d{1,9})\b/,
+} as const;
+
 /**
  * Reads the timers from the leader's lease, which is half of the election timeout. The logged `ElectionTimeout` and
  * `HeartbeatTimeout` would mislead, because Vault triples them while it starts.
@@ -87,8 +94,20 @@ function parseVaultSettings(config: string): LogFact[] {
   const electionTimeoutMs = (2 * Number(leaseNs)) / 1e6;
   const [, disabled] = /\bPreVoteDisabled:(true|false)\b/.exec(config) ?? [];
   const preVote = disabled !== undefined && { preVote: disabled === 'false' };
+  const counts = Object.entries(VAULT_COUNTS).flatMap(([name, pattern]) => {
+    const [, count] = pattern.exec(config) ?? [];
+    return count === undefined ? [] : [[name, Number(count)] as const];
+  });
   return [
-    { kind: 'settings', settings: { electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10, ...preVote } },
+    {
+      kind: 'settings',
+      settings: {
+        electionTimeoutMs,
+        heartbeatMs: electionTimeoutMs / 10,
+        ...preVote,
+        ...Object.fromEntries(counts),
+      },
+    },
   ];
 }
 

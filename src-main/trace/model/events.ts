@@ -541,6 +541,11 @@ export interface LoggedSettings {
   /** The lower bound of the random election timeout. */
   readonly electionTimeoutMs?: number | undefined;
   readonly preVote?: boolean | undefined;
+  /** This and the following settings have the name and the meaning of an option of the lab's Raft. */
+  readonly advanceOnRestart?: boolean | undefined;
+  readonly snapshotEveryEntries?: number | undefined;
+  readonly snapshotKeepEntries?: number | undefined;
+  readonly maxEntriesPerMessage?: number | undefined;
 }
 
 type RunEvent =

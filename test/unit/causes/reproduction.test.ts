@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatScenario } from '../../../src-main/explain/reproduction/format-scenario.ts';
 import type { ReproducingScenario } from '../../../src-main/formats/model/reproduction.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 import { reproduce, simulate } from '../../servers/causes/reproduce.ts';
 import { stamp } from '../server-logs/short-logs.ts';
@@ -37,8 +38,13 @@ const stepsDown: Happened[] = [
 ];
 
 /** Adds the fields to each line with which a server starts. */
-function withSettings(story: Happened[], timeout: string, preVote: boolean): Happened[] {
-  const settings = { 'heartbeat-interval': '50ms', 'election-timeout': timeout, 'pre-vote': preVote };
+function withSettings(story: Happened[], timeout: string, preVote: boolean, others = {}): Happened[] {
+  const settings = {
+    'heartbeat-interval': '50ms',
+    'election-timeout': timeout,
+    'pre-vote': preVote,
+    ...others,
+  };
   return story.map(([ms, name, text, fields]) => [
     ms,
     name,
@@ -103,6 +109,30 @@ describe('the scenario for an incident', () => {
     const beginning = withSettings(BEGINNING, '500ms', true);
     const { settings } = await write([...REPLACED, sync(62_000, 'ada', '3s'), ...later], beginning, ['ada']);
     expect(settings).toEqual({ electionTimeoutMs: { min: 500, max: 1_000 }, heartbeatMs: 50, preVote: true });
+  });
+
+  it.each([
+    [{ 'initial-election-tick-advance': false }, { advanceOnRestart: false }],
+    [
+      { 'snapshot-count': 50, 'snapshot-catchup-entries': 5 },
+      { snapshotEveryEntries: 50, snapshotKeepEntries: 5 },
+    ],
+    [
+      { 'snapshot-count': 1e12, 'snapshot-catchup-entries': 'x' },
+      { snapshotEveryEntries: 1e7, snapshotKeepEntries: 5_000 },
+    ],
+  ])('takes the logged settings %j', async (logged, options) => {
+    const { text } = await write(
+      [...REPLACED, sync(62_000, 'ada', '3s')],
+      withSettings(BEGINNING, '1s', true, logged),
+    );
+    expect(resolveClusterSetup(readScenarioText('a.yaml', text).scenario).options).toMatchObject(options);
+  });
+
+  it('keeps the outage of a leader that stopped without a transfer', async () => {
+    const { text } = await write([stop(58_500, 'ada'), ...REPLACED.slice(0, -3)]);
+    expect(text).toContain('stop: n1');
+    expect((await simulate(text, 1)).outageMs).toBeGreaterThan(900);
   });
 
   it('lists the defaults that it uses for an excerpt of one log', async () => {
@@ -219,6 +249,7 @@ describe('the scenario for an incident', () => {
       size: 3,
       profile: 'etcd',
       leader: 'n1',
+      otherOptions: {},
       settings: { electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100, preVote: true },
       faults: [{ type: 'pause', node: 'n1', atMs: 0, forMs: 3_000, writeMs: 0 }],
     });

@@ -46,6 +46,22 @@ describe('the reproduction of a real outage', () => {
     expect((await simulate(scenario.text, 1, changes)).leaders).toHaveLength(elections);
   });
 
+  it.each([
+    ['1.7.3', 2],
+    ['1.19.2', 2],
+    ['1.20.0', 1],
+    ['2.1.0', 1],
+  ])('gives Consul %s %i syncs per append', async (version, syncsPerAppend) => {
+    const { logs } = readRuns(path.join(KEPT_RUNS, 'consul-1.7-json-disruptive-member'))[0]!;
+    const banner = `==> Starting Consul agent...\n           Version: '${version}'\n`;
+    const { text } = (await reproduce(
+      Object.fromEntries(
+        Object.entries(logs).map(([name, log]) => [name, banner + log.replaceAll('1.7.3', version)]),
+      ),
+    )) as ReproducingScenario;
+    expect(text.includes('syncsPerAppend: 2')).toBe(syncsPerAppend === 2);
+  });
+
   it('notices that Consul ran with shorter timers than its defaults, and without PreVote', async () => {
     const { settings } = (await load('consul-1.7-json-disruptive-member')).scenario;
     expect(settings).toEqual({

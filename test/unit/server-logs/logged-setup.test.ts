@@ -9,7 +9,7 @@ import { follower, importLogs, stamp, vault } from './short-logs.ts';
 
 describe('the settings of Vault', () => {
   const config = (rest: string): string =>
-    `&raft.Config{ElectionTimeout:6000000000, LeaderLeaseTimeout:1000000000, LocalID:"ada"${rest}}`;
+    `&raft.Config{ElectionTimeout:6000000000, MaxAppendEntries:64, TrailingLogs:0x2800, SnapshotThreshold:0x2000, LeaderLeaseTimeout:1000000000, LocalID:"ada"${rest}}`;
   const text = (rest: string): string =>
     vault([0, `creating Raft: config=${JSON.stringify(config(rest))}`], [1, follower(1)]);
   const json = (rest: string): string =>
@@ -26,7 +26,15 @@ describe('the settings of Vault', () => {
       trace.query('events', { fromNs: 0, toNs: 1e9, limit: 1, filter: { kinds: ['run-started'] } }),
     );
     expect(events[0]?.event).toHaveProperty('logs.0.settings', [
-      { atNs: 0, electionTimeoutMs: 2_000, heartbeatMs: 200, preVote },
+      {
+        atNs: 0,
+        electionTimeoutMs: 2_000,
+        heartbeatMs: 200,
+        preVote,
+        maxEntriesPerMessage: 64,
+        snapshotEveryEntries: 8_192,
+        snapshotKeepEntries: 10_240,
+      },
     ]);
   });
 });
