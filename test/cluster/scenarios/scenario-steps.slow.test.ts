@@ -63,6 +63,21 @@ expect:
   });
 });
 
+it('transfers the leadership of a real node before it stops, if the option says so', async () => {
+  const file = folder.write(
+    'stop.yaml',
+    `format: quorum-lab/scenario
+version: 1
+title: Stop
+cluster: { nodes: 3, awaitLeader: false, options: { transferOnStop: true, electionTimeoutMs: { min: 600000, max: 600000 } } }
+steps: [{ campaign: n1 }, { wait: n1 is leader }, { campaign: n1 }, { stop: n1 }, { wait: a leader }, { end: run }]
+`,
+  );
+  // No election timer fires, so only the transfer can elect the second leader.
+  expect((await folder.run(file)).result.failure).toBeNull();
+  expect(asked('SELECT previous_leader FROM election ORDER BY number')).toEqual([null, 'n1']);
+});
+
 describe('rejected steps', () => {
   const bad = `format: quorum-lab/scenario
 version: 1

@@ -37,10 +37,10 @@ export function listLinksBetweenGroups(
 /** True for a partition into `groups` that cuts off a node because no group lists it. */
 export function omitsNode({
   targets,
-  parameters,
+  parameters = {},
 }: {
   readonly targets: readonly string[];
-  readonly parameters: object;
+  readonly parameters?: object | undefined;
 }): boolean {
   const [kind, ...listed] = ('shape' in parameters ? String(parameters.shape) : '').split(' ');
   // A shortened label does not list every node.
