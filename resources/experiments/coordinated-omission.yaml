@@ -24,7 +24,8 @@ scenario:
 
 grid:
   load:
-    closed loop: { clients: 8 }
+    # With this think time, both loops send at about the same rate.
+    closed loop: { clients: 8, pause: 2ms to 12ms }
     open loop: { clients: 8, perSecond: 800 }
 trials: 10
 quantiles: [50, 90]

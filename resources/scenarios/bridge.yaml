@@ -18,7 +18,7 @@ cluster:
 
 workload:
   clients: 2
-  pause: 2ms to 12ms
+  perSecond: 20
 
 steps:
   # If the bridge were the leader, the partition would have no effect.

@@ -17,7 +17,7 @@ cluster:
 
 workload:
   clients: 2
-  pause: 2ms to 12ms
+  perSecond: 20
 
 steps:
   - let: { $away: follower }

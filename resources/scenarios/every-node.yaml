@@ -14,8 +14,8 @@ cluster:
   profile: raft-paper
 
 workload:
+  # Without a rate, the clients write at the same time, so their nodes compete.
   clients: 3
-  pause: 2ms to 12ms
   keys: 20
 
 steps:

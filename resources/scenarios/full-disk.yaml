@@ -15,6 +15,7 @@ cluster:
 
 workload:
   clients: 4
+  perSecond: 100
   valueBytes: 200
 
 steps:

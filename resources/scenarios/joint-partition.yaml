@@ -18,7 +18,7 @@ cluster:
 
 workload:
   clients: 4
-  pause: 2ms to 12ms
+  perSecond: 50
 
 steps:
   - transfer: n3

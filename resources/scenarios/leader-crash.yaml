@@ -13,7 +13,7 @@ cluster:
 
 workload:
   clients: 8
-  pause: 2ms to 12ms
+  perSecond: 50
   keys: 100
   valueBytes: 128
 

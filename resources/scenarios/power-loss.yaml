@@ -13,7 +13,7 @@ cluster:
 
 workload:
   clients: 4
-  pause: 2ms to 12ms
+  perSecond: 100
   valueBytes: 100
 
 steps:

@@ -18,12 +18,13 @@ cluster:
     preVote: true
     checkQuorum: true
     reads: read-index
-    snapshotEveryEntries: 1000
-    snapshotKeepEntries: 100
+    # A node that was down for a few seconds needs a snapshot.
+    snapshotEveryEntries: 200
+    snapshotKeepEntries: 20
 
 workload:
   clients: 8
-  pause: 2ms to 12ms
+  perSecond: 100
   keys: 100
   valueBytes: 64
   readRatio: 0.3

@@ -17,7 +17,7 @@ cluster:
 
 workload:
   clients: 4
-  pause: 2ms to 12ms
+  perSecond: 100
 
 steps:
   - transfer: n3

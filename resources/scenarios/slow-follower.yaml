@@ -23,7 +23,7 @@ cluster:
 
 workload:
   clients: 6
-  pause: 2ms to 12ms
+  perSecond: 200
   keys: 50
   valueBytes: 200
 

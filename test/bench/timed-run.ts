@@ -19,6 +19,8 @@ export interface TimedRun {
   writesPerSecond: number;
 }
 
+export const BUSY_LEADER_CRASH: string = path.join(import.meta.dirname, 'busy-leader-crash.yaml');
+
 export const getBuiltCli = (checkout: string): string => path.resolve(checkout, 'out/main/cli.js');
 
 /** Writes a scenario with the cluster and the load of `bench throughput --clients 64`, and returns its file. */

@@ -4,13 +4,13 @@
  *     QUORUM_LAB_BASELINE=FOLDER npm run bench -- verdict-wait
  *
  * Runs alternate between the two checkouts. The test compares the time per event from the last step to the
- * printed verdict, and the writes per second, for `leader-crash` and for 6 s with 64 clients.
+ * printed verdict, and the writes per second, for a leader crash at full speed and for 6 s with 64 clients.
  */
 import { expect, it } from 'vitest';
 import { interpolateMedian } from '../../src-main/runtime/quantile.ts';
 import { root } from '../cluster/harness/run-cli.ts';
 import { temporaryFolders } from '../unit/node/disk-folder.ts';
-import { describeRatios, timeRun, writeLoadScenario, type TimedRun } from './timed-run.ts';
+import { BUSY_LEADER_CRASH, describeRatios, timeRun, writeLoadScenario, type TimedRun } from './timed-run.ts';
 
 const BASELINE = process.env['QUORUM_LAB_BASELINE'] ?? '';
 const PAIRS = 4;
@@ -24,7 +24,7 @@ function describeRuns(runs: readonly TimedRun[]): string {
 }
 
 it.skipIf(BASELINE === '').each([
-  ['leader-crash', () => 'leader-crash'],
+  ['a leader crash', () => BUSY_LEADER_CRASH],
   ['64 clients', () => writeLoadScenario(createFolder(), 6)],
 ])('the wait per event for the verdict of %s is at most 0.7 of the baseline', async (name, getScenario) => {
   const scenario = getScenario();

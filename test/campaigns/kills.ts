@@ -8,7 +8,7 @@
  * - `hostile`: opens 200 damaged or malicious traces, once.
  * - `power-loss`: simulates a power loss at 1,000 random byte offsets per 50 rounds.
  * - `commands`: interrupts long commands with Ctrl+C and SIGKILL, at ten points in time each per 50 rounds.
- * - `scenarios`: runs the leader-crash scenario 20 times, and each membership scenario five times.
+ * - `scenarios`: runs a leader crash at full speed 20 times, and each membership scenario five times.
  *
  * Exits with 0 if everything passed.
  */
@@ -30,7 +30,7 @@ function hold(file: string, times: number): boolean {
   return status === 0;
 }
 
-/** Runs a shipped scenario, prints its result, and returns true if it passed. */
+/** Runs a scenario, prints its result, and returns true if it passed. */
 function runScenario(name: string, run: number, runs: number): boolean {
   const args = ['run', name, '--seed', String(TEST_SEED + run), '--json'];
   const lab = spawnSync(process.execPath, [path.join(root, 'src-main/cli/main.ts'), ...args], {
@@ -53,7 +53,7 @@ function runScenario(name: string, run: number, runs: number): boolean {
 }
 
 function runScenarios(): boolean {
-  const times = { 'leader-crash': 20, membership: 5, 'membership-crashes': 5 };
+  const times = { 'test/bench/busy-leader-crash.yaml': 20, membership: 5, 'membership-crashes': 5 };
   let failed = 0;
   for (const [name, runs] of Object.entries(times))
     for (let run = 1; run <= runs; run++) if (!runScenario(name, run, runs)) failed++;

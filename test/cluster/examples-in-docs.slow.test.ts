@@ -6,14 +6,11 @@ import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { listUserDocuments, splitArguments } from '../golden/docs/documents.ts';
-import { withRateLimit } from './harness/scenario-folder.ts';
 import { runCli, root, runCliWith } from './harness/run-cli.ts';
 import { createProgram } from '../../src-main/cli/definitions/create-program.ts';
 
 /** Text replacements that make the manual's commands faster. */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
-  ['run random', 'run paced-random.yml'],
-  ['run leader-crash', 'run paced-leader-crash.yml'],
   ['--for 24h', '--for 3s'],
   ['--schedules 10000', '--schedules 200'],
 ];
@@ -32,12 +29,6 @@ const pages = listUserDocuments()
       .filter((line) => !FORM.test(line));
     return commands.length === 0 ? [] : [{ page, commands }];
   });
-
-/** Writes the scenarios that `SHORTER` names, with rate-limited clients. */
-function writePacedScenarios(folder: string): void {
-  for (const name of ['random', 'leader-crash'])
-    writeFileSync(path.join(folder, `paced-${name}.yml`), withRateLimit(loadBuiltInScenario(name).text));
-}
 
 /** Parses a command without running it. Rejects an unknown command, flag or scenario, and a missing argument. */
 async function parseCommand(command: string): Promise<void> {
@@ -78,7 +69,6 @@ describe('the commands in the manual', () => {
   it.for(pages)('run as written in $page', async ({ commands }) => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-docs-'));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-    writePacedScenarios(folder);
     for (const command of commands) {
       if (command.includes('store/latest')) {
         mkdirSync(path.join(folder, 'store/latest'), { recursive: true });

@@ -46,7 +46,7 @@ const CAMPAIGNS: Scripts = {
   },
   soak: {
     summary: 'injects random faults into a real cluster for ten minutes',
-    run: [LAB, 'run', 'resources/scenarios/random.yaml', '--for', '10m', '--seed', '$SEED'],
+    run: [LAB, 'run', 'test/campaigns/soak.yaml', '--for', '10m', '--seed', '$SEED'],
     isSeeded: true,
   },
   simulation: {

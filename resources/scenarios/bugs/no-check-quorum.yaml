@@ -18,7 +18,7 @@ cluster:
 
 workload:
   clients: 1
-  pause: 2ms to 12ms
+  perSecond: 20
 
 steps:
   - transfer: n1

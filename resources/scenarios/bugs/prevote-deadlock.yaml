@@ -37,7 +37,7 @@ steps:
   # n1 and n2 can communicate again.
   - restart: n1
   - heal: cut
-  - workload: { clients: 1, pause: 2ms to 12ms }
+  - workload: { clients: 1, perSecond: 20 }
   - stable: { healthy: [n1, n2], commitWithin: 5s }
   - end: run
 

@@ -92,10 +92,7 @@ export function withRateLimit(
   if (text.includes('ballotsOutbid')) return text;
   const scenario = parseDocument(text);
   const workload = scenario.get('workload');
-  if (isMap(workload)) {
-    workload.delete('pause');
-    workload.set('perSecond', perSecond);
-  }
+  if (isMap(workload)) workload.set('perSecond', perSecond);
   return String(scenario);
 }
 

@@ -27,7 +27,7 @@ describe('the protocol of a scenario', () => {
     expect(readProfile('etcd').leftOut).toEqual([]);
     const random = resolveClusterSetup(loadBuiltInScenario('random').scenario, { protocol: 'paxos' });
     expect(describeIgnoredOptions(random)).toBe('Options ignored because Paxos does not have them: preVote');
-    expect(random.options).toMatchObject({ snapshotEveryEntries: 1000, reads: 'read-index' });
+    expect(random.options).toMatchObject({ snapshotEveryEntries: 200, reads: 'read-index' });
   });
 
   it.each([
