@@ -14,7 +14,7 @@ import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { Backlog } from '../trace/model/load/backlog.ts';
-import type { RunHighlights, TraceInfo, TraceTotals, WriteLatency } from '../trace/model/queries/queries.ts';
+import type { TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
 import type { CatchUp } from '../trace/model/queries/run-metrics.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
@@ -28,7 +28,7 @@ import {
 } from './check-finished-run.ts';
 import { combineGroupChecks } from './combine-group-checks.ts';
 import type { GroupsResult, GroupTotals } from './group-totals.ts';
-import { evaluateExpectation, type FinishedRunObservations } from './expectations.ts';
+import { evaluateExpectation, listLatencyRanges, type FinishedRunObservations } from './expectations.ts';
 import { appliesToRun, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
 import type { Blame } from './performing/run-steps.ts';
@@ -40,6 +40,9 @@ import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import type { Scenario } from './scenario.ts';
 import { describeOmittedPauses } from './language/stage-pauses.ts';
 import type { ElectionRounds } from '../trace/model/rounds/election-rounds.ts';
+import { toLatencyPercentiles, type LatencyPercentiles } from '../simulation/groups/summarize-groups.ts';
+import { toMeasuredTime, type ClientMeasures } from '../trace/model/load/client-meter.ts';
+import type { MeasuredTime } from '../text/measured-time.ts';
 
 type RoundsResult = Pick<ElectionRounds, 'waitMs' | 'rounds' | 'missing'> & {
   /** The time that the missing rounds took. */
@@ -75,7 +78,7 @@ export interface ScenarioResult {
   /** The verdict on `noFinding` and `acknowledgedWritesLost`. Absent if the scenario expects neither. */
   safety?: SafetyVerdict;
   /**
-   * Set for a run with many Raft groups. The elections, `leaderless`, `downUnasked`, `catchUps`, `longestDowntime` and `trace`
+   * Set for a run with many Raft groups. The elections, `leaderless`, `downUnasked`, `catchUps` and `trace`
    * then describe only the selected group, and all other fields the whole cluster.
    */
   groups?: GroupsResult;
@@ -91,8 +94,10 @@ export interface ScenarioResult {
     firstCommitMs: number | null;
     /** The length of the failover: the sum of `detectionMs`, `campaignMs` and `firstCommitMs`. */
     leaderlessMs: number;
-    /** How long clients waited. */
+    /** The longest wait of a client that overlaps the failover. */
     downtimeMs: number | null;
+    /** Set if `downtimeMs` is a lower bound. */
+    isDowntimeOpen?: true;
     /**
      * The vote or promise requests and their replies, as the measure `messagesPerElection` counts them. Null if the
      * trace lacks some of them.
@@ -121,15 +126,18 @@ export interface ScenarioResult {
   downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
   /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
   ballots?: BallotOutcomeCounts[];
-  /**
-   * The longest time in which clients waited and none got an answer, with `isLowerBound` if they were still waiting
-   * at the last step. Null without clients, or with `--keep windows`.
-   */
+  /** The time that `longestDowntime`, the latencies and `throughput` describe. It begins at `atMs`. */
+  measured: MeasuredTime & { atMs: number };
+  /** The longest time that an operation waited for its answer, with `isLowerBound` if a wait had not ended. */
   longestDowntime: { atMs: number; ms: number; isLowerBound?: true } | null;
   /** The numbers of client operations. `failed` includes a compare-and-set that found another value. */
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
-  /** The latency of all writes. Absent if no write was acknowledged, and with many Raft groups. */
-  writeLatencyMs?: { p50: number; p99: number; isLowerBound: boolean };
+  /** The latency of the writes, from when they were due. Absent if none was. */
+  writeLatencyMs?: LatencyPercentiles;
+  /** The same for reads. */
+  readLatencyMs?: LatencyPercentiles;
+  /** The writes acknowledged per second. Null without clients. */
+  throughput: number | null;
   /**
    * The lab's own nodes that had not applied all committed entries at their last restart. Absent if there were none,
    * or if that is unknown.
@@ -234,7 +242,7 @@ export async function evaluateScenario(
         ? toRunVerdict(run.check)
         : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking);
       const [
-        { checked, totals, elections, leaderless, faults, unanswered, latency, catchUps, electionResults },
+        { checked, totals, elections, leaderless, faults, clients, backlog, catchUps, electionResults },
         audited,
       ] = await Promise.all([
         readCheckedTrace(reader, checking, run.onChecked),
@@ -244,9 +252,20 @@ export async function evaluateScenario(
       const verdict = addDiskFindings(checked, audited, info);
       const unrecorded = verdict.findings.filter(({ isRecorded }) => !isRecorded);
       await writeFindings(run.traceFile, runId, unrecorded, reaper);
+      const clientsDuring = new Map<string, ClientMeasures>();
+      const timed = { faults: run.cluster?.faults ?? faults, named: run.named, durationNs };
+      for (const [name, ranges] of listLatencyRanges(run.scenario.expect, timed, clients.window.endNs))
+        clientsDuring.set(
+          name,
+          run.cluster?.meter.measure(ranges) ?? (await reader.query('clientMeasures', { ranges })),
+        );
       const outcome = {
         elections,
         leaderless,
+        hasOpenElection: electionResults.openElection !== undefined,
+        clients,
+        clientsDuring,
+        isDiscarded: info.forgotten.length > 0,
         ballots: totals.ballots ?? [],
         faults,
         named: run.named,
@@ -261,19 +280,11 @@ export async function evaluateScenario(
       if (verdict.findings.length > 0) await run.onChecked?.(reader.query.bind(reader), verdict);
       const isProgram = run.engine === 'process' && getSystem(info.system?.id).needsProgram === true;
       return {
-        ...result(
-          run,
-          info,
-          totals,
-          unanswered,
-          faults,
-          run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
-        ),
+        ...result(run, info, totals, faults, run.cluster ? widenToCluster(outcome, run.cluster) : outcome),
         ...electionResults,
-        ...(!info.groups && toWriteLatencyResult(latency.whole)),
         // After a violation, the entries that a node missed may no longer exist.
         ...(catchUps.length > 0 && verdict.violations === 0 && { catchUps }),
-        ...(latency.backlog && { backlog: latency.backlog }),
+        ...(backlog && { backlog }),
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
@@ -300,37 +311,60 @@ async function readCheckedTrace(
   checking: RunVerdict | Promise<RunVerdict>,
   onChecked: CheckedTraceListener | undefined,
 ) {
-  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, latency, { catchUps }] =
+  const [checked, totals, { elections }, { leaderless }, { faults }, clients, { backlog }, { catchUps }] =
     await Promise.all([
       checking,
       reader.query('totals', {}),
       reader.query('elections', {}),
       reader.query('leaderless', {}),
       reader.query('faults', {}),
-      reader.query('keyMoments', {}),
-      reader.query('writeLatency', {}),
+      reader.query('clientMeasures', {}),
+      reader.query('backlog', {}),
       reader.query('catchUps', {}),
     ]);
   const electionResults = await readElectionResults(reader, elections);
   if (checked.findings.length === 0) await onChecked?.(reader.query.bind(reader), checked);
-  return { checked, totals, elections, leaderless, faults, unanswered, latency, catchUps, electionResults };
+  return { checked, totals, elections, leaderless, faults, clients, backlog, catchUps, electionResults };
 }
 
-function toWriteLatencyResult({ p50, p99 }: WriteLatency): Pick<ScenarioResult, 'writeLatencyMs'> {
-  if (p50 === null || p99 === null) return {};
-  const isLowerBound = p50.isLowerBound || p99.isLowerBound;
-  return { writeLatencyMs: { p50: p50.ns / 1e6, p99: p99.ns / 1e6, isLowerBound } };
+function toClientResults({
+  clients,
+}: FinishedRunObservations): Pick<
+  ScenarioResult,
+  'measured' | 'longestDowntime' | 'writeLatencyMs' | 'readLatencyMs' | 'throughput'
+> {
+  const { window, longestWait: wait, writes, reads, throughput } = clients;
+  const [writeLatencyMs, readLatencyMs] = [toLatencyPercentiles(writes), toLatencyPercentiles(reads)];
+  return {
+    measured: { atMs: window.fromNs / 1e6, ...toMeasuredTime(clients) },
+    longestDowntime: wait && {
+      atMs: wait.fromNs / 1e6,
+      ms: wait.waitedNs / 1e6,
+      ...(wait.isOpen && { isLowerBound: true }),
+    },
+    ...(writeLatencyMs && { writeLatencyMs }),
+    ...(readLatencyMs && { readLatencyMs }),
+    throughput,
+  };
 }
 
 /** Replaces what the trace of the selected group shows by the observations of all groups. */
 function widenToCluster(
   selected: FinishedRunObservations,
-  { groups, checks, operations, times, faults }: GroupTotals,
+  { groups, checks, operations, times, faults, clients }: GroupTotals,
 ): FinishedRunObservations {
   // The selected group also had the full audit of its disks, which needs a trace.
   const isWorse = selected.verdict.violations > 0;
   const combined = combineGroupChecks(isWorse ? checks.with(groups.selected, selected) : checks);
-  return { ...selected, ...combined, groups, operations, faults, audit: { ...selected.audit, ...times } };
+  return {
+    ...selected,
+    ...combined,
+    groups,
+    operations,
+    faults,
+    clients,
+    audit: { ...selected.audit, ...times },
+  };
 }
 
 function listStageNotices(
@@ -437,12 +471,20 @@ async function readElectionResults(
 ): Promise<Pick<ScenarioResult, 'elections' | 'openElection'>> {
   const elections: ScenarioResult['elections'] = [];
   for (const row of rows) {
-    const { number, term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = row;
+    const { number, term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs, isDowntimeOpen } = row;
     const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(row) };
     const rounds = await reader.query('electionRounds', { election: number });
     if (rounds === null) throw new Error(`Election ${number} is missing from the trace`);
     const { messages } = await reader.query('electionMessages', { election: number });
-    elections.push({ term, leader, ...parts, downtimeMs, messages, ...toRoundsResult(rounds) });
+    elections.push({
+      term,
+      leader,
+      ...parts,
+      downtimeMs,
+      ...(isDowntimeOpen && { isDowntimeOpen }),
+      messages,
+      ...toRoundsResult(rounds),
+    });
   }
   const open = await reader.query('electionRounds', { election: 'open' });
   return {
@@ -459,7 +501,6 @@ function result(
   run: FinishedScenarioRun,
   info: TraceInfo,
   totals: TraceTotals,
-  unanswered: RunHighlights['unanswered'],
   faults: readonly FaultRow[],
   outcome: FinishedRunObservations,
 ): Omit<ScenarioResult, 'elections'> {
@@ -503,11 +544,7 @@ function result(
     })),
     ...(unasked.length === 0 ? {} : { downUnasked: unasked }),
     ...(totals.ballots === undefined ? {} : { ballots: totals.ballots }),
-    longestDowntime: unanswered && {
-      atMs: unanswered.fromNs / 1e6,
-      ms: unanswered.waitedNs / 1e6,
-      ...(unanswered.isOpen && { isLowerBound: true }),
-    },
+    ...toClientResults(outcome),
     operations: { ...(run.cluster ?? totals).operations, ...losses },
     messages: (run.cluster ?? totals).messages,
     violations: verdict.violations,

@@ -5,7 +5,10 @@ import { isMember } from '../consensus/members.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
-import { isFirstElection } from '../trace/model/elections/find-failover.ts';
+import { findOpenPeriod, isFirstElection } from '../trace/model/elections/find-failover.ts';
+import type { ClientMeasures, WindowMeasures } from '../trace/model/load/client-meter.ts';
+import { listLeaderChanges } from '../trace/model/load/measured-window.ts';
+import { addInterval, type TimeInterval } from '../trace/model/time-intervals.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import { formatMeasurement, formatPercent, formatShortSize } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
@@ -31,6 +34,13 @@ type ObservedFault = Pick<FaultRow, 'id' | 'fromNs' | 'toNs' | 'appliedNs' | 'li
 export interface FinishedRunObservations {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  /** True if an election was in progress, or due, at the last step. */
+  readonly hasOpenElection: boolean;
+  readonly clients: WindowMeasures;
+  /** The same for the faults that `writeLatency.during` names. */
+  readonly clientsDuring: ReadonlyMap<string, ClientMeasures>;
+  /** True if a part of the trace was discarded. */
+  readonly isDiscarded: boolean;
   /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
   readonly ballots: readonly BallotOutcomeCounts[];
   readonly faults: readonly ObservedFault[];
@@ -48,9 +58,22 @@ export interface FinishedRunObservations {
   readonly durationNs: Nanoseconds;
 }
 
-interface TimeRange {
-  readonly fromNs: Nanoseconds;
-  readonly toNs: Nanoseconds;
+type NamedFaults = Pick<FinishedRunObservations, 'faults' | 'named' | 'durationNs'>;
+
+/** Returns the times for which each `writeLatency.during` needs its own measures, by the name of the faults. */
+export function listLatencyRanges(
+  expect: readonly Expectation[],
+  run: NamedFaults,
+  lastStepNs: Nanoseconds,
+): [string, TimeInterval[]][] {
+  return expect
+    .flatMap(({ writeLatency }) => writeLatency?.during ?? [])
+    .map((name) => [
+      name,
+      faultTimeRanges(name, run)
+        .map(({ fromNs, toNs }) => ({ fromNs, toNs: Math.min(toNs, lastStepNs) }))
+        .reduce<TimeInterval[]>(addInterval, []),
+    ]);
 }
 
 /** True if evaluating the expectation requires the times of all writes or installed snapshots. */
@@ -94,7 +117,7 @@ function measure(expectation: Expectation, outcome: FinishedRunObservations): Me
   const { audit, verdict, groups } = outcome;
   if (unavailableShare !== undefined) return checkUnavailableShare(unavailableShare, groups);
   if (rangesRecoverWithin !== undefined) return checkRecovery(rangesRecoverWithin, groups);
-  if (newLeaderWithin !== undefined) return checkNewLeader(newLeaderWithin, outcome.elections);
+  if (newLeaderWithin !== undefined) return checkNewLeader(newLeaderWithin, outcome);
   if (logCompacted !== undefined) return checkCompacted(audit);
   if (finding !== undefined) {
     const { findings } = verdict;
@@ -131,11 +154,9 @@ function measure(expectation: Expectation, outcome: FinishedRunObservations): Me
     return checkBounds(count, ballotsOutbid);
   }
   if (writeLatency !== undefined) {
-    const isCounted = createDuringTest(writeLatency.during, outcome);
-    return checkWriteLatency(
-      writeLatency,
-      audit.writes?.filter(({ fromNs }) => isCounted(fromNs)),
-    );
+    const { during } = writeLatency;
+    const clients = during === undefined ? outcome.clients : outcome.clientsDuring.get(during);
+    return checkWriteLatency(writeLatency, outcome.isDiscarded ? undefined : clients?.writes);
   }
   if (snapshotsInstalled !== undefined) return checkSnapshotsInstalled(snapshotsInstalled, outcome);
   const writes = parseWriteAvailabilityExpectation(expectation);
@@ -177,22 +198,35 @@ function checkWritesKept({ lost, underReplicated }: WriteLosses): Measurement {
   return { met: lost === 0 && !underReplicated, measured };
 }
 
-function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): Measurement {
-  const replacements = elections.flatMap((election) =>
-    election.lostNs === null ? [] : [(election.electedNs - election.lostNs) / 1e6],
+function checkNewLeader(withinMs: number, outcome: FinishedRunObservations): Measurement {
+  const { window } = outcome.clients;
+  const replacements = listLeaderChanges(outcome.elections, { ...window, toNs: window.endNs }).flatMap(
+    ({ lostNs, electedNs }) => (lostNs === null || lostNs > window.toNs ? [] : (electedNs - lostNs) / 1e6),
   );
+  const open = outcome.hasOpenElection ? findOpenPeriod(outcome.leaderless) : undefined;
+  if (open !== undefined && open.fromNs <= window.toNs) {
+    const openMs = formatMeasurement((window.endNs - open.fromNs) / 1e6);
+    return { met: false, measured: `at least ${openMs} ms: a lost leader had no successor at the last step` };
+  }
   if (replacements.length === 0) return { met: false, measured: 'no leader was replaced' };
   const slowest = Math.max(...replacements);
   return { met: slowest <= withinMs, measured: `${formatMeasurement(slowest)} ms` };
 }
 
-/** @param least A number of operations, or a percentage such as `90%`. */
-function checkAcknowledged(least: number | string, { operations }: FinishedRunObservations): Measurement {
-  const { invoked, acknowledged } = operations;
-  const isCount = typeof least === 'number';
+/** @param least A number of operations in the whole run, or a percentage of those that were due in the measured time. */
+function checkAcknowledged(least: number | string, outcome: FinishedRunObservations): Measurement {
+  const { writes, reads } = outcome.clients;
+  const unsent = writes.unsent + reads.unsent;
+  const isOfWindow = typeof least === 'string' && writes.count + reads.count > 0 && !outcome.isDiscarded;
+  const [acknowledged, due] = isOfWindow
+    ? [writes.acknowledged + reads.acknowledged, writes.count + reads.count]
+    : [outcome.operations.acknowledged, outcome.operations.invoked + unsent];
   return {
-    met: isCount ? acknowledged >= least : 100 * acknowledged >= Number.parseFloat(least) * invoked,
-    measured: `${acknowledged} of ${invoked}`,
+    met:
+      typeof least === 'number'
+        ? acknowledged >= least
+        : 100 * acknowledged >= Number.parseFloat(least) * due,
+    measured: `${acknowledged} of ${due}${unsent > 0 ? `, ${unsent} never sent` : ''}`,
   };
 }
 
@@ -213,13 +247,13 @@ function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Measur
   return { met: most.maxBytes < bytesMax, measured };
 }
 
-/**
- * Checks that the number of leader changes is within `bounds`. Every election after the first counts as a
- * leader change.
- */
 function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): Measurement {
+  const { elections, clients } = outcome;
   const isCounted = createDuringTest(bounds.during, outcome);
-  const changes = outcome.elections.filter((one) => !isFirstElection(one) && isCounted(one.electedNs));
+  const changes =
+    bounds.during === undefined
+      ? listLeaderChanges(elections, clients.window)
+      : elections.filter((one) => !isFirstElection(one) && isCounted(one.electedNs));
   return checkBounds(changes.length, bounds);
 }
 
@@ -255,12 +289,12 @@ function checkBounds(count: number, { atLeast = 0, atMost = Infinity }: CountBou
   return { met: count >= atLeast && count <= atMost, measured: `${count}` };
 }
 
-function listNamedFaults(name: string, { faults, named }: FinishedRunObservations): ObservedFault[] {
+function listNamedFaults(name: string, { faults, named }: NamedFaults): ObservedFault[] {
   return faults.filter(({ id }) => named[name]?.includes(id));
 }
 
 /** Returns the time ranges in which the faults with this name were active. */
-function faultTimeRanges(name: string, outcome: FinishedRunObservations): TimeRange[] {
+function faultTimeRanges(name: string, outcome: NamedFaults): TimeInterval[] {
   return listNamedFaults(name, outcome).map(({ fromNs, toNs, appliedNs, liftedNs }) => ({
     fromNs: appliedNs ?? fromNs,
     toNs: liftedNs ?? toNs ?? outcome.durationNs,
@@ -276,6 +310,6 @@ function createDuringTest(
   return (atNs) => ranges === undefined || isIn(ranges, atNs);
 }
 
-function isIn(ranges: readonly TimeRange[], atNs: Nanoseconds): boolean {
+function isIn(ranges: readonly TimeInterval[], atNs: Nanoseconds): boolean {
   return ranges.some(({ fromNs, toNs }) => atNs >= fromNs && atNs <= toNs);
 }

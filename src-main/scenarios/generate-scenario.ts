@@ -20,6 +20,7 @@ import { toLogsField } from './language/given-logs-field.ts';
 import { createInitialNodeIds } from './language/names.ts';
 import { toZonesSection } from './language/zones.ts';
 import { toWorkloadField } from './language/workload.ts';
+import { CommandHistory } from '../trace/model/load/command-history.ts';
 
 /** The event kinds that are needed to generate the scenario. */
 export const REQUIRED_EVENT_KINDS = [
@@ -178,10 +179,17 @@ class StepGenerator {
   steps(restoresLeader: boolean): Step[] {
     const asked = new Set<TraceEvent>(this.#commands);
     const steps: Step[] = [];
+    // A run that was driven by hand is measured whole, and its repetition must be comparable.
+    const history = new CommandHistory();
+    for (const event of this.#events) history.feed(event);
+    let needsStart =
+      !history.isFirstFaultScripted && history.faultsNs.length > 0 && !('start' in history.marks);
     for (const event of this.#events) {
       this.#state.take(event);
       if (this.beginsWithLeader) steps.push(...this.#roles.firstLeader());
       if (event.kind !== 'operator' || !asked.has(event)) continue;
+      if (needsStart) steps.push({ measure: 'start' });
+      needsStart = false;
       const at = formatSeconds(Math.max(0, event.atNs - this.beginNs));
       const before = NODE_TARGETING_COMMANDS.has((event.command as CommandOfKind).kind)
         ? [...this.#roles.sameLeader(), ...(restoresLeader ? this.#roles.restoreLeader() : [])]
@@ -379,6 +387,8 @@ function plainAction(command: CommandOfKind): Step[] {
       return [{ stepping: command.on === true ? 'on' : 'off' }];
     case 'step':
       return [{ step: 1 }];
+    case 'measure':
+      return [{ measure: command.edge }];
     case 'stable-phase':
       return stablePhase(command);
     case 'leave-joint':

@@ -52,22 +52,11 @@ export interface DiskAuditResult {
   disks: DiskContents[];
 }
 
-/** How long a client waited for a write. */
-export interface WriteTimes {
-  fromNs: Nanoseconds;
-  /** When the client got its answer or gave up. It equals `fromNs` if the trace has neither. */
-  toNs: Nanoseconds;
-  /** True if the write was acknowledged, or is a compare-and-set that committed and found another value. */
-  isAnswered: boolean;
-}
-
 /** When writes were acknowledged and which terms had elections, as read from a run's trace. */
 export interface AckTimesAndElectionTerms {
   /** The acknowledgement time of each write, in order. Empty unless requested. */
   acknowledgedNs: Nanoseconds[];
-  /** Every write. Absent unless times were requested and no part of the trace was discarded. */
-  writes?: WriteTimes[];
-  /** When a node installed a snapshot from another node. Absent in the same cases as `writes`. */
+  /** When a node installed a snapshot from another node. Absent unless times were requested and nothing was discarded. */
   snapshotsInstalledNs?: Nanoseconds[];
   /** The terms in which a node started an election. */
   contestedTerms: Term[];

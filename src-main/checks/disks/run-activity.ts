@@ -5,9 +5,8 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
 import { readRunBounds } from '../../trace/reader/queries/run-bounds.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
-import { IS_ANSWERED } from '../../trace/model/state/answers.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import type { AckTimesAndElectionTerms, WriteTimes } from './audit-messages.ts';
+import type { AckTimesAndElectionTerms } from './audit-messages.ts';
 
 /**
  * Reads a run's activity from its trace. If `times` is true, it includes the times of each write and
@@ -20,7 +19,6 @@ export function readAckTimesAndElectionTerms(traceFile: string, times = true): A
       acknowledgedNs: times ? acknowledgedNs(trace) : [],
       ...(times &&
         getDiscardedRangeEndNs(trace) === 0 && {
-          writes: readWrites(trace),
           snapshotsInstalledNs: readSnapshotInstalls(trace),
         }),
       contestedTerms: contestedTerms(trace),
@@ -37,16 +35,6 @@ function acknowledgedNs(trace: SqliteDatabase): Nanoseconds[] {
      ORDER BY completed_ns`,
   );
   return writes.pluck().all() as Nanoseconds[];
-}
-
-function readWrites(trace: SqliteDatabase): WriteTimes[] {
-  const writes = trace.prepare(
-    `SELECT invoked_ns AS fromNs, coalesce(completed_ns, invoked_ns) AS toNs,
-       ${IS_ANSWERED} AS answered
-     FROM operation WHERE call IN ('put', 'delete', 'cas') AND invoked_ns IS NOT NULL`,
-  );
-  const rows = writes.all() as { fromNs: Nanoseconds; toNs: Nanoseconds; answered: number }[];
-  return rows.map(({ fromNs, toNs, answered }) => ({ fromNs, toNs, isAnswered: answered === 1 }));
 }
 
 function readSnapshotInstalls(trace: SqliteDatabase): Nanoseconds[] {

@@ -171,9 +171,10 @@ function inJson(
     seed,
     measure: first,
     comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
-    points: points.map(({ labels, figures, rates, overload, ...rest }, at): ConfigurationJson => ({
-      // A grid parameter may be named `overload`, and then keeps its value.
+    points: points.map(({ labels, figures, rates, overload, measured, ...rest }, at): ConfigurationJson => ({
+      // A grid parameter may be named `overload` or `measured`, and then keeps its value.
       overload,
+      measured,
       ...labels,
       // A grid parameter may be named `system`, so this field needs another name.
       ...(systems[at] && { ranOn: systems[at] }),

@@ -7,6 +7,7 @@ import type { MeasuredRows } from '../../experiments/conclusion/describe-disagre
 import { findReferencePoint, type Row } from '../../experiments/conclusion/rows.ts';
 import {
   describeRepeatsAfterSleep,
+  describeMeasuredTimes,
   describeSplitRates,
   describeUnanswered,
   describeUnmetExpectations,
@@ -94,6 +95,7 @@ export function formatExperiment(
   const caveats = [
     describeUnanswered(named, measure, describeGridPoint),
     describeSplitRates(named),
+    describeMeasuredTimes(points),
     ...listWarnings(named),
     against !== undefined &&
       `The differences are from the median with ${describeGridPoint({ labels: renameLabels(experiment.points[reference]?.labels ?? {}, names) })}${against === reference ? '' : ', because the row of --against has none'}.`,

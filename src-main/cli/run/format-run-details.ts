@@ -1,6 +1,6 @@
 /** Formats the tables and counts that `run --details` and `run --memory` add. */
 import { formatViolationCount } from '../../explain/findings/describe-findings.ts';
-import { formatWait } from '../../explain/wording/client-wait.ts';
+import { formatLongestWait } from '../../explain/wording/client-wait.ts';
 import type { CasMismatches } from '../../explain/wording/operation-totals.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { formatInteger, formatSize } from '../../text/amounts.ts';
@@ -19,9 +19,9 @@ export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatc
     ...(groups === undefined ? [] : [`Range ${groups.selected} only:`]),
     formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
     '',
-    ...clientWaitLines(result),
     ...leaderlessLines(result),
     ...wholeClusterLines(result),
+    ...clientLines(result),
     `rules       ${formatRuleCounts(result)}`,
     `operations  ${backlog ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
@@ -33,14 +33,10 @@ export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatc
 function wholeClusterLines(result: ScenarioResult): string[] {
   const { groups } = result;
   if (groups === undefined) return [];
-  const { count, checked, writeLatencyMs, nodeHeartbeats } = groups;
-  const followsLines = [clientWaitLines, leaderlessLines].some((list) => list(result).length > 0);
+  const { count, checked, nodeHeartbeats } = groups;
   return [
-    ...(followsLines ? [''] : []),
+    ...(leaderlessLines(result).length > 0 ? [''] : []),
     `All ranges (${formatInteger(checked)} of ${formatInteger(count)} checked):`,
-    ...(writeLatencyMs === null
-      ? []
-      : [`writes      median ${inMs(writeLatencyMs.p50)} ms, p99 ${inMs(writeLatencyMs.p99)} ms`]),
     ...(nodeHeartbeats === 0
       ? []
       : [
@@ -49,24 +45,37 @@ function wholeClusterLines(result: ScenarioResult): string[] {
   ];
 }
 
-function clientWaitLines({ longestDowntime }: ScenarioResult): string[] {
+function clientLines({
+  longestDowntime,
+  writeLatencyMs,
+  readLatencyMs,
+  throughput,
+}: ScenarioResult): string[] {
   if (longestDowntime === null) return [];
   const { atMs, ms, isLowerBound = false } = longestDowntime;
+  const format = (latency: NonNullable<typeof writeLatencyMs>): string =>
+    `median ${inMs(latency.p50, latency.isMedianLowerBound)} ms, p99 ${inMs(latency.p99, latency.isP99LowerBound)} ms`;
   return [
-    `clients     waited ${formatWait({ waitedNs: ms * 1e6, isOpen: isLowerBound })} from ${formatTimestamp(atMs * 1e6, 3)}, their longest time without an answer`,
+    `clients     waited ${formatLongestWait({ waitedNs: ms * 1e6, isOpen: isLowerBound })} from ${formatTimestamp(atMs * 1e6, 3)}`,
+    ...(writeLatencyMs
+      ? [`writes      ${format(writeLatencyMs)}, ${(throughput ?? 0).toFixed(1)} per second`]
+      : []),
+    ...(readLatencyMs ? [`reads       ${format(readLatencyMs)}`] : []),
   ];
 }
 
 function electionRows({ protocol, elections }: ScenarioResult): (string | number)[][] {
   const words = getVocabulary(protocol);
-  const parts = ['detection', 'campaign', words.firstCommit, 'total', 'clients waited'];
+  const parts = ['detection', 'campaign', words.firstCommit, 'total', 'longest wait'];
   return [
     [words.term, 'leader', ...parts.map((part) => `${part} ms`), 'messages'],
     ...elections.map((election) => [
       toTermTableCell(words, election.term),
       election.leader,
-      ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
-      inMs(election.downtimeMs),
+      ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(
+        (ms) => inMs(ms),
+      ),
+      inMs(election.downtimeMs, election.isDowntimeOpen),
       election.messages ?? '-',
     ]),
   ];
@@ -80,8 +89,8 @@ function ballotRows(ballots: readonly BallotOutcomeCounts[]): (string | number)[
   ];
 }
 
-function inMs(ms: number | null): string {
-  return ms === null ? '-' : ms.toFixed(1);
+function inMs(ms: number | null, isLowerBound = false): string {
+  return ms === null ? '-' : `${isLowerBound ? '≥ ' : ''}${ms.toFixed(1)}`;
 }
 
 /** Describes the leaderless periods that did not end with an election. */

@@ -21,6 +21,7 @@ import { NODE_FAULT_VERBS } from './event-reporter.ts';
 import { listCallRows } from './format-calls.ts';
 import { listOpeningSentences } from './format-opening.ts';
 import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
+import { formatMeasuredTime } from '../../text/measured-time.ts';
 
 interface ResultOptions {
   readonly summary?: RunAccount | undefined;
@@ -55,6 +56,7 @@ export function formatScenarioResult(
       ...findingLines(result),
       ...(campaigns ? campaignLines(campaigns) : []),
       ...measured,
+      ...(result.longestDowntime ? [formatRow('measured', formatMeasuredTime(result.measured))] : []),
       ...notices.map((text) => formatRow('notice', text)),
     ].join('\n'),
     caveats: [

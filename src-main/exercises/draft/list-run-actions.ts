@@ -43,6 +43,7 @@ type ClientCall = Extract<RecordedCommand, { kind: 'put' | 'get' | 'delete' }>;
 const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-at-finding'>([
   'wait',
   'zero-fault',
+  'measure',
   'backlog',
   'build-logs',
   'logs-built',

@@ -1,5 +1,5 @@
 /** Selects the data and the default labels of an experiment's figure. */
-import { describeSafety, describeUnanswered } from '../model/caveats.ts';
+import { describeMeasuredTimes, describeSafety, describeUnanswered } from '../model/caveats.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import type { ExperimentFigureKind } from '../model/figure-choice.ts';
 import { labelLowerBounds } from '../model/lower-bounds.ts';
@@ -47,6 +47,7 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const facts = [
     describeSamples(samples, results, capitalize(labelLowerBounds(measure))),
     describeUnanswered(points, summary, formatPointValues),
+    describeMeasuredTimes(points),
     points.some(({ violated }) => violated > 0) && describeSafety(points),
     describeChangedFiles(results),
     describeCorrections(results, measure),

@@ -4,35 +4,31 @@
  */
 const ONE_GROUP_DEFINITIONS = {
   unavailable:
-    'the total time in [outages](#outages-and-failovers) from the first election until the end of the trial. 0 is a result. With many groups, it is the time in which any range had an outage',
+    'the total time in [outages](#outages-and-failovers) in the measured time. 0 is a result. With many groups, it is the time in which any range had an outage',
   leaderless:
     'the time from when a leader could last commit until the next commit by any node. If a new leader ends this outage, it is a failover',
   election:
-    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`. If new leaders were lost before they committed, the last election counts. A failover also includes `firstCommit`',
+    'the time from when a leader could last commit until the first new leader is elected; equal to `detection` plus `campaign`',
   detection:
     'the time from the loss of the leader until the first node becomes a candidate or, with PreVote, starts the pre-vote that leads to a candidacy',
   campaign: 'the time from the first candidacy until a leader is elected',
   firstCommit:
-    "the time from the new leader's election until its commit index first advances, if there is anything to commit",
-  downtime:
-    'the longest wait between two answers around the election, counting only time in which an operation was in flight',
+    'the rest of `leaderless`: the time from that election until the next commit, if there is anything to commit',
+  downtime: 'the [longest wait](#what-clients-experienced) of a read or a write',
   outage:
-    'the time from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged. Despite its id, this is not the length of an outage',
+    'the time from the loss of the leader until an operation that started afterwards is acknowledged. In basic Paxos, it starts with the last outage or, without one, with the first fault',
   splitVotes:
     'the number of terms in the election that had two or more candidates and no winner; `splitVoteRate` is the fraction of trials with at least one such term',
   termsWithoutLeader: 'the number of terms in the election that had at least one candidate and no winner',
   leaderChanges:
-    'the number of elections after the first, including a transfer and the re-election of the same node in a higher term. 0 is a result, but a trial with a failed step has none. `leaderChangeRate` is the fraction of trials with at least one',
-  commitLatency:
-    "the median time from when a write was due until its reply, within one trial: any wait for a free client, plus the cluster's answer",
-  commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
-  writeLatency:
-    'another name for `commitLatency`. With many groups, it is the median time from sending a write until its acknowledgement, over all ranges and the whole trial',
+    'the number of elections after the first in the measured time, including a transfer and the re-election of the same node in a higher term. 0 is a result, but a trial with a failed step has none. `leaderChangeRate` is the fraction of trials with at least one',
+  commitLatency: 'the median [latency](#what-clients-experienced) of the writes of one trial',
+  commitLatencyP99: 'the 99th percentile of those latencies',
+  writeLatency: 'another name for `commitLatency`, which also works with many groups',
   writeLatencyP99: 'the 99th percentile of the times that `writeLatency` uses',
   readLatency: 'the same as `writeLatency`, for reads',
   readLatencyP99: 'the 99th percentile of the times that `readLatency` uses',
-  throughput:
-    'acknowledged writes per second of the measured window, including any time in which no write succeeded',
+  throughput: 'the writes acknowledged per second while a workload ran',
   lostWrites:
     'the number of acknowledged writes that were overwritten, or that no disk holds at the end. It is the number that `run` and Summary give',
   clusterMessages:

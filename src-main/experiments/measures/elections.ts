@@ -1,18 +1,20 @@
-/**
- * Measures each phase of a leader failover, using the same phase boundaries as the elections table in a
- * trace.
- */
-import type { NodeId, Term } from '../../consensus/replica.ts';
+/** Follows the leaders of a trial, and measures its outages, its leader changes and one failover. */
+import type { NodeId } from '../../consensus/replica.ts';
 import {
   AvailabilityTracker,
   getElectionEventKinds,
 } from '../../trace/model/elections/availability-tracker.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
-import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
+import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
+import {
+  cutToWindow,
+  isOfSetup,
+  listLeaderChanges,
+  omitSetup,
+  type MeasuredWindow,
+} from '../../trace/model/load/measured-window.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
-import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import { omitsNode } from '../../trace/model/faults/links.ts';
 import {
   ENDS_IN_OUTAGE,
@@ -20,41 +22,37 @@ import {
   ENDS_WITH_OMITTED_NODE,
   ENDS_WITHOUT_QUORUM,
 } from '../model/results.ts';
+import { FailoverMeter, NO_FAILOVER, type Failover } from './failover.ts';
+import type { OutageRow } from '../../trace/model/queries/rows.ts';
+import { toMeasuredValue, type MeasuredValue } from './measured-value.ts';
 
 /** The measures of how long one failover took. */
-export const FAILOVER_TIMES: ReadonlySet<string> = new Set([
-  'leaderless',
-  'election',
-  'detection',
-  'downtime',
-  'outage',
-]);
+export const FAILOVER_TIMES: ReadonlySet<string> = new Set(['leaderless', 'election', 'detection', 'outage']);
 
 /**
- * A trial with such a measure stores under this name how often a timeout deposed a leader that was up and connected,
- * outside the failover that it measured. It stores no 0.
+ * A trial with such a measure stores under this name how often a timeout deposed a leader that had committed and was up and
+ * connected, outside the failover that it measured. It stores no 0.
  */
 export const DEPOSED_LEADERS = 'deposedLeaders';
 
-const NOTHING = {
-  leaderless: null,
-  election: null,
-  detection: null,
-  campaign: null,
-  firstCommit: null,
-  downtime: null,
-  splitVotes: null,
-  termsWithoutLeader: null,
-} as const satisfies Record<string, MeasuredValue>;
+/** The events with which a fault takes effect. */
+const FAULT_EFFECTS: ReadonlySet<EventKind> = new Set([
+  'fault-started',
+  'fault-applied',
+  'process-paused',
+  'process-exited',
+]);
 
-export class FailoverMetricsCollector implements IncrementalMetricCollector {
-  readonly kinds = getElectionEventKinds(FULL_COVERAGE);
+export class FailoverMetricsCollector {
+  static readonly kinds = getElectionEventKinds(FULL_COVERAGE);
   readonly #detector: AvailabilityTracker;
-  /** The nodes that were candidates in each term, and when the first of them became one. */
-  readonly #candidates = new Map<Term, { readonly firstNs: Nanoseconds; readonly nodes: Set<NodeId> }>();
-  readonly #won = new Set<Term>();
+  readonly #meter = new FailoverMeter();
   readonly #faultsNs: Nanoseconds[] = [];
   readonly #depositionsNs: Nanoseconds[] = [];
+  /** When a fault removed a leader. */
+  readonly #removalsNs: Nanoseconds[] = [];
+  /** True if the latest leader has committed. */
+  #hasCommitted = false;
   /** True if the latest election was started by a timer, and not by a command. */
   #isByTimeout = false;
 
@@ -67,14 +65,11 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     this.#detector.feed(event);
     this.#noteDeposition(event, leader);
     if (event.kind === 'fault-started') this.#faultsNs.push(event.atNs);
-    if (event.kind !== 'role') return;
-    const { source, term } = event;
-    if (event.to === 'leader') this.#won.add(term);
-    if (event.to !== 'candidate') return;
-    const candidates = this.#candidates.get(term);
-    if (candidates === undefined)
-      this.#candidates.set(term, { firstNs: event.atNs, nodes: new Set([source]) });
-    else candidates.nodes.add(source);
+    if (event.kind === 'role' && event.to === 'leader') this.#hasCommitted = false;
+    if (event.kind === 'commit' && event.source === leader) this.#hasCommitted = true;
+    if (leader !== null && this.#detector.leader === null && FAULT_EFFECTS.has(event.kind))
+      this.#removalsNs.push(event.atNs);
+    this.#meter.feed(event);
   }
 
   /** @param leader The leader that no fault blocked before the event. */
@@ -84,24 +79,25 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
       event.kind === 'role' &&
       (event.to === 'pre-candidate' || (event.to === 'candidate' && event.from !== 'pre-candidate'));
     if (isFirstStep) this.#isByTimeout = event.reasonCode === 'election-timeout';
-    if (leader !== null && this.#detector.leader !== leader && this.#isByTimeout)
+    if (leader !== null && this.#detector.leader !== leader && this.#isByTimeout && this.#hasCommitted)
       this.#depositionsNs.push(event.atNs);
   }
 
-  read(endNs: Nanoseconds): Record<string, MeasuredValue> {
-    const period = findFailoverPeriod(
-      this.#detector.leaderless(),
-      (untilNs) => this.#faultsNs.findLast((atNs) => atNs <= untilNs) ?? 0,
-    );
-    const { fromNs = Infinity, toNs = null } = period ?? {};
-    const outages = this.#detector.outages(endNs);
-    const elections = this.#detector.elections().length;
+  listOutages(endNs: Nanoseconds): OutageRow[] {
+    return this.#detector.outages(endNs);
+  }
+
+  read(window: MeasuredWindow): Record<string, MeasuredValue> {
+    const failover = this.#findFailover(window);
+    const { fromNs = Infinity, toNs = null } = failover ?? {};
+    const outages = cutToWindow(this.listOutages(window.endNs), window);
+    const elections = this.#detector.elections();
     return {
-      ...(period === undefined ? NOTHING : this.#readFailover(period, endNs)),
+      ...(failover === undefined ? NO_FAILOVER : this.#meter.measure(failover, window.endNs)),
       [DEPOSED_LEADERS]: this.#depositionsNs.filter((atNs) => atNs < fromNs || atNs > (toNs ?? Infinity))
         .length,
-      leaderChanges: elections === 0 ? null : elections - 1,
-      unavailable: this.#detector.hasStarted ? sumDurationsNs(outages, endNs) / 1e6 : null,
+      leaderChanges: elections.length === 0 ? null : listLeaderChanges(elections, window).length,
+      unavailable: this.#detector.hasStarted ? toOutageTime(outages, window) : null,
       [ENDS_IN_OUTAGE]: Number(outages.some((outage) => outage.toNs === null)),
       [ENDS_WITHOUT_QUORUM]: Number(!this.#detector.hasAnyQuorum),
       [ENDS_PARTITIONED]: Number(this.#detector.cutsOfQuorum.length > 0),
@@ -109,54 +105,43 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     };
   }
 
-  /**
-   * Returns the duration of the last leaderless period caused by a fault, and of each phase of the election
-   * in it. A duration that was incomplete when the trial ended is reported as a lower bound.
-   */
-  #readFailover(
-    period: LeaderlessPeriodRow,
-    endNs: Nanoseconds,
-  ): Record<keyof typeof NOTHING, MeasuredValue> {
-    const { fromNs, toNs } = period;
-    const lasted = { atLeast: (endNs - fromNs) / 1e6 };
-    const leaderless = toNs === null ? lasted : (toNs - fromNs) / 1e6;
+  #findFailover(window: MeasuredWindow): Failover | undefined {
+    const { opening, isStopped, setup } = window;
+    const periods = this.#detector
+      .leaderless()
+      .filter((period) => omitSetup([period], setup).length > 0)
+      .filter(({ fromNs }) => !isStopped || fromNs <= window.toNs)
+      .filter(({ toNs }) => opening !== 'step' || (toNs ?? Infinity) > window.fromNs);
     const rows = this.#detector.elections();
-    const own = listElectionsOfPeriod(period, rows);
-    const row = own.at(-1);
-    const lostTerm = rows.at(own[0] ? own[0].number - 2 : -1)?.term ?? 0;
-    const waitedMs = this.#detector.waitedMs(endNs);
-    const downtime = row?.downtimeMs ?? (toNs === null && waitedMs > 0 ? { atLeast: waitedMs } : null);
-    if (row !== undefined) {
-      const contested = this.#contested(lostTerm, row.term, row.electedNs);
-      const splitVotes = own.reduce((sum, election) => sum + election.splitVotes, 0);
-      return { leaderless, downtime, ...partsOf(row), ...contested, splitVotes };
-    }
-    if (toNs !== null) return { ...NOTHING, leaderless };
-    const contested = this.#contested(lostTerm, Infinity, Infinity);
-    return { ...NOTHING, leaderless, election: lasted, downtime, ...contested };
-  }
-
-  /**
-   * Counts the terms strictly between `from` and `to` that began by `untilNs` and had no winner. An isolated node
-   * can reach such a term long after the election.
-   */
-  #contested(from: Term, to: Term, untilNs: Nanoseconds): { splitVotes: number; termsWithoutLeader: number } {
-    let splitVotes = 0;
-    let termsWithoutLeader = 0;
-    for (const [term, { firstNs, nodes }] of this.#candidates) {
-      if (term <= from || term >= to || firstNs > untilNs || this.#won.has(term)) continue;
-      termsWithoutLeader++;
-      if (nodes.size > 1) splitVotes++;
-    }
-    return { splitVotes, termsWithoutLeader };
+    // A fault that removes a leader before its first commit prolongs the period, but starts a failover of its own.
+    const restarts = periods.flatMap((period) => {
+      const { electedNs = Infinity } = listElectionsOfPeriod(period, rows)[0] ?? {};
+      const removalsNs = this.#removalsNs.filter(
+        (atNs) => electedNs <= atNs && atNs < (period.toNs ?? Infinity),
+      );
+      return [period.fromNs, ...removalsNs].map((fromNs) => ({ fromNs, period }));
+    });
+    const found = findFailoverPeriod(
+      restarts,
+      (untilNs) => this.#faultsNs.findLast((atNs) => atNs <= untilNs) ?? 0,
+    );
+    if (found === undefined) return undefined;
+    const { fromNs, period } = found;
+    const elections = listElectionsOfPeriod(period, rows).filter(
+      (row) => (fromNs === period.fromNs || row.electedNs > fromNs) && !isOfSetup(row, setup),
+    );
+    const lostTerm = rows.at(elections[0] ? elections[0].number - 2 : -1)?.term ?? 0;
+    return { fromNs, toNs: period.toNs, elections, lostTerm };
   }
 }
 
-function partsOf({ detectionMs, campaignMs, firstCommitMs }: ElectionRow) {
-  return {
-    election: detectionMs + campaignMs,
-    detection: detectionMs,
-    campaign: campaignMs,
-    firstCommit: firstCommitMs,
-  };
+/** @param outages The result of `cutToWindow`. */
+export function toOutageTime(
+  outages: readonly Pick<OutageRow, 'fromNs' | 'toNs'>[],
+  { endNs }: MeasuredWindow,
+): MeasuredValue {
+  return toMeasuredValue(
+    sumDurationsNs(outages, endNs),
+    outages.some(({ toNs }) => toNs === null),
+  );
 }

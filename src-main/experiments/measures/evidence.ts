@@ -8,11 +8,10 @@ import {
   type MeasureCoverageRequirements,
 } from '../../trace/model/coverage/certainty.ts';
 import { formatAspectList, type Coverage } from '../../trace/model/coverage/coverage.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
-const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } =
-  MEASURE_COVERAGE_REQUIREMENTS;
+const { leaderless, detection, campaign, firstCommit, splitVotes, latency } = MEASURE_COVERAGE_REQUIREMENTS;
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_COVERAGE_REQUIREMENTS;
 
 const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>> = {
@@ -22,7 +21,7 @@ const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>>
   detection,
   campaign,
   firstCommit,
-  downtime,
+  downtime: latency,
   outage: { all: ['clients', 'faults'], timed: true },
   splitVotes,
   termsWithoutLeader: { all: ['roles', 'terms'] },

@@ -1,7 +1,7 @@
 /** Says why a trial whose steps all succeeded has no value for a measure. */
 import type { MeasureId } from './definitions.ts';
-import { getOperationKind, OPERATION_VALUES } from './latency-measures.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import { getOperationKind } from './latency-measures.ts';
+import type { MeasuredValue } from './measured-value.ts';
 
 const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] = [
   ['no leader was elected', 'leaderChanges', 'electionRoundTrips'],
@@ -11,7 +11,6 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
     'no leader was replaced',
     'election',
     'detection',
-    'campaign',
     'splitVotes',
     'termsWithoutLeader',
     'electedBehind',
@@ -20,8 +19,9 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
     'messagesPerLeaderChange',
     'bytesPerLeaderChange',
   ],
+  ['no node became a candidate', 'campaign'],
   ['no new leader committed an entry', 'firstCommit', 'recoveryRoundTrips'],
-  ['no leader was replaced while the clients were being served', 'downtime'],
+  ['no operation was due in the measured time', 'downtime'],
   ['no write was acknowledged', 'commitRoundTrips', 'toleratedFailures'],
   ['no command was acknowledged', 'messagesPerCommand', 'bytesPerCommand', 'syncsPerCommand'],
   [
@@ -53,10 +53,5 @@ export function explainAbsentValue(
     return 'the measure is not defined for this number of Raft groups';
   const kind = getOperationKind(measure);
   if (kind === undefined) return REASONS.find(([, ...ids]) => ids.some((id) => id === measure))?.[0];
-  const names = OPERATION_VALUES[kind];
-  if (readings[names.absent])
-    return `the workload has no ${kind}s; ${kind === 'write' ? 'for reads, measure readLatency' : 'set workload.readRatio'}`;
-  return readings[names.unansweredShare]
-    ? `no ${kind} was acknowledged`
-    : `no ${kind} was sent and answered between the last fault and the last step`;
+  return `no ${kind} was due in the measured time`;
 }

@@ -2,7 +2,7 @@
  * Computes measures (the quantities that an experiment reports) by running SQL queries on a trial's trace.
  */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS_SQL } from './sql.ts';
 
 /**

@@ -13,15 +13,19 @@ export const LATENCY_MEASURES: ReadonlyMap<string, { readonly kind: OperationKin
     ['readLatencyP99', { kind: 'read', share: 0.99 }],
   ]);
 
-/** A trial stores a 1 under `absent` if its clients sent no operation of that kind. */
-export const OPERATION_VALUES = {
-  write: { unansweredShare: UNANSWERED_SHARE, absent: 'noWrites' },
-  read: { unansweredShare: UNANSWERED_READ_SHARE, absent: 'noReads' },
-} as const;
+/** The name under which a trial stores the share of the operations that got no answer. */
+export const UNANSWERED_SHARES = { write: UNANSWERED_SHARE, read: UNANSWERED_READ_SHARE } as const;
 
 /** Returns the kind of operation that a latency or the throughput describes. Undefined for any other measure. */
 export function getOperationKind(measure: string): OperationKind | undefined {
   return measure === 'throughput' ? 'write' : LATENCY_MEASURES.get(measure)?.kind;
+}
+
+/** True if the measure describes the measured window. The others describe one failover, or the whole trial. */
+export function isOfWindow(measure: string): boolean {
+  return (
+    ['unavailable', 'leaderChanges', 'downtime'].includes(measure) || getOperationKind(measure) !== undefined
+  );
 }
 
 /** Returns the names of a latency's two parts, in milliseconds: the wait for a free client, and the cluster's answer. */

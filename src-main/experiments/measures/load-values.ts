@@ -1,8 +1,9 @@
 /** Stores a trial's load among its values, and reads it back. */
-import type { Nanoseconds } from '../../trace/model/events.ts';
 import { BACKLOG_TRENDS, type Backlog } from '../../trace/model/load/backlog.ts';
-import type { OperationLog } from '../../trace/model/load/operation-log.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
+import type { ClientRecord } from '../../trace/model/load/client-record.ts';
+import { findWorstBacklog } from '../../trace/model/load/find-backlog.ts';
+import type { MeasuredWindow } from '../../trace/model/load/measured-window.ts';
 
 type Readings = Readonly<Record<string, MeasuredValue>>;
 
@@ -20,9 +21,10 @@ export const LOAD_VALUES = {
 const FIELDS = Object.keys(LOAD_VALUES) as (keyof Backlog)[];
 
 /** Returns all fields of a backlog, only the rate if the clients kept up, and nothing for a closed loop. */
-export function toLoadValues(log: OperationLog, backlog: Backlog | undefined, endNs: Nanoseconds): Readings {
+export function toLoadValues(record: ClientRecord, window: MeasuredWindow): Readings {
+  const backlog = findWorstBacklog(record, window);
   if (backlog === undefined) {
-    const last = log.listRatePeriods(endNs).at(-1);
+    const last = record.history.listWorkloads(0, window.toNs).findLast(({ perSecond }) => perSecond > 0);
     return last ? { [LOAD_VALUES.perSecond]: last.perSecond } : {};
   }
   const numbers = { ...backlog, trend: BACKLOG_TRENDS.indexOf(backlog.trend) };

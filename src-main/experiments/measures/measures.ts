@@ -2,17 +2,17 @@
  * The registry of all measures, the quantities that experiments can report. Their definitions are in
  * `definitions.ts` and their queries in `sql.ts`.
  */
-import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
+import { OperationLog } from '../../trace/model/load/operation-log.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
-import { ClientMetricsCollector } from './clients.ts';
+import { toClientValues } from './clients.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
+import type { MeasuredValue } from './measured-value.ts';
 import { MessageRateCollector } from './message-rate.ts';
-import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import {
   checkScenarioDisruptsLeader,
   checkScenarioHasOperations,
@@ -23,7 +23,7 @@ import {
   checkScenarioHasWrites,
 } from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
-import { isExplainedByOutage, selectStoredValues } from './stored-values.ts';
+import { selectStoredValues } from './stored-values.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
 interface MeasureDefinition {
@@ -47,16 +47,18 @@ interface MeasureDefinition {
   readonly needsAllSteps?: true;
   /** The title in a cluster with many Raft groups, if it differs. */
   readonly groupTitle?: string;
+  /** The title in results that have an earlier revision, if it differs. */
+  readonly formerTitle?: string;
   /**
-   * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded,
+   * Set if the measure is computed from the events while the trial runs. Otherwise the trial is recorded,
    * and the measure is computed from its trace with SQL or, for `lostWrites`, by the checks.
    */
-  readonly gauge?: new (options: object) => IncrementalMetricCollector;
+  readonly isUntraced?: true;
 }
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
-const ELECTIONS = { gauge: FailoverMetricsCollector, ...LEADER_CHANGE };
-const WRITES = { gauge: ClientMetricsCollector, missing: checkScenarioHasWrites };
+const ELECTIONS = { isUntraced: true, ...LEADER_CHANGE } as const;
+const WRITES = { isUntraced: true, missing: checkScenarioHasWrites } as const;
 const WRITE_LATENCY = { ...WRITES, unit: 'ms', allowsGroups: true } as const;
 const READ_LATENCY = { ...WRITE_LATENCY, missing: checkScenarioHasReads } as const;
 
@@ -68,7 +70,7 @@ const ALL: readonly MeasureDefinition[] = [
     id: 'unavailable',
     title: 'Total time in outages',
     unit: 'ms',
-    gauge: FailoverMetricsCollector,
+    isUntraced: true,
     missing: () => undefined,
     needsAllSteps: true,
     allowsGroups: true,
@@ -80,10 +82,12 @@ const ALL: readonly MeasureDefinition[] = [
   { id: 'firstCommit', title: 'Time from new leader to first commit', unit: 'ms', ...ELECTIONS },
   {
     id: 'downtime',
-    title: 'Time that clients waited',
+    title: 'Longest wait of a client',
+    formerTitle: 'Time that clients waited',
     unit: 'ms',
-    ...ELECTIONS,
-    missing: (scenario) => checkScenarioDisruptsLeader(scenario) ?? checkScenarioHasOperations(scenario),
+    isUntraced: true,
+    missing: checkScenarioHasOperations,
+    allowsGroups: true,
   },
   {
     id: 'outage',
@@ -124,13 +128,13 @@ const ALL: readonly MeasureDefinition[] = [
   },
   { id: 'readLatency', title: 'Read latency, median', ...READ_LATENCY },
   { id: 'readLatencyP99', title: 'Read latency, 99th percentile', ...READ_LATENCY },
-  { id: 'throughput', title: 'Write throughput', unit: 'per second', ...WRITES },
+  { id: 'throughput', title: 'Write throughput', unit: 'per second', ...WRITES, allowsGroups: true },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: checkScenarioHasWrites },
   {
     id: 'clusterMessages',
     title: 'Message rate of the whole cluster',
     unit: 'per second',
-    gauge: MessageRateCollector,
+    isUntraced: true,
     missing: checkScenarioHasMultipleNodes,
     allowsGroups: true,
   },
@@ -281,7 +285,7 @@ export function explainMissingMeasure(id: string, scenario: Scenario): string | 
 
 /** True if any of these measures requires a recorded trace. */
 export function requiresTrace(ids: readonly string[]): boolean {
-  return ids.some((id) => MEASURES_BY_ID.get(id)?.gauge === undefined);
+  return ids.some((id) => MEASURES_BY_ID.get(id)?.isUntraced === undefined);
 }
 
 /** Collects the requested measures for one trial. */
@@ -289,33 +293,33 @@ export class MeasureCollector {
   /** The event kinds that must be passed to `feed`. */
   readonly kinds: ReadonlySet<EventKind>;
   readonly #ids: readonly string[];
-  readonly #gauges: readonly IncrementalMetricCollector[];
-  #endNs: Nanoseconds = 0;
-  #isOver = false;
+  readonly #log = new OperationLog();
+  readonly #failovers: FailoverMetricsCollector;
+  readonly #messages: MessageRateCollector | undefined;
+  #latestNs: Nanoseconds = 0;
 
   /** @param options The protocol options of the trial. */
   constructor(ids: readonly string[], options: object) {
     this.#ids = ids;
-    // A load that was not sustained qualifies every measure, so the clients are always followed.
-    const kinds = new Set([
-      ClientMetricsCollector,
-      ...(ids.some(isExplainedByOutage) ? [FailoverMetricsCollector] : []),
-      ...ids.flatMap((id) => MEASURES_BY_ID.get(id)?.gauge ?? []),
+    this.#failovers = new FailoverMetricsCollector(options);
+    this.#messages = ids.includes('clusterMessages') ? new MessageRateCollector() : undefined;
+    // `run-stopped` marks the end of a trial that has no `end` command.
+    this.kinds = new Set([
+      ...OperationLog.kinds,
+      ...FailoverMetricsCollector.kinds,
+      ...(this.#messages?.kinds ?? []),
+      'run-stopped',
     ]);
-    this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(options));
-    this.kinds = new Set<EventKind>(['operator', ...this.#gauges.flatMap((gauge) => [...gauge.kinds])]);
   }
 
-  /**
-   * Processes the next event. Events after the scenario's last step belong to the cluster's shutdown, and reach
-   * only the collectors that ask for them.
-   */
+  /** Processes the next event. After the last step, only the answers to operations in flight count. */
   feed(event: TraceEvent): void {
-    for (const gauge of this.#gauges)
-      if (gauge.kinds.has(event.kind) && (!this.#isOver || gauge.needsShutdown)) gauge.feed(event);
-    if (this.#isOver) return;
-    this.#endNs = event.atNs;
-    this.#isOver = event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'end';
+    if (this.#log.history.end === undefined) {
+      if (FailoverMetricsCollector.kinds.has(event.kind)) this.#failovers.feed(event);
+      this.#messages?.feed(event);
+    }
+    this.#log.feed(event);
+    this.#latestNs = event.atNs;
   }
 
   /**
@@ -330,8 +334,14 @@ export class MeasureCollector {
     failure: string | null = null,
     lostWrites: number | null = null,
   ): Record<string, MeasuredValue> {
-    const all: Record<string, MeasuredValue> = { lostWrites };
-    for (const gauge of this.#gauges) Object.assign(all, gauge.read(this.#endNs));
+    const endNs = this.#log.history.end?.atNs ?? this.#latestNs;
+    const clients = this.#log.measure(this.#failovers.listOutages(endNs), endNs);
+    const all: Record<string, MeasuredValue> = {
+      lostWrites,
+      ...toClientValues(this.#log, clients),
+      ...this.#failovers.read(clients.window),
+      ...this.#messages?.read(endNs),
+    };
     const remaining = this.#ids.filter((id) => !(id in all));
     if (trace !== undefined) Object.assign(all, readMeasuresFromTrace(trace, remaining));
     if (failure !== null)

@@ -1,9 +1,9 @@
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
-import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
 
 /** Measures `clusterMessages` for one group. It leaves out the wait for the first leader, in which the nodes are silent. */
-export class MessageRateCollector implements IncrementalMetricCollector {
+export class MessageRateCollector {
   readonly kinds = new Set<EventKind>(['send', 'role', 'operator']);
   #fromNs: Nanoseconds = 0;
   #hasHadLeader = false;

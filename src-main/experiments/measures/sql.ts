@@ -1,5 +1,4 @@
 /** The SQL that defines the measures, using the trace's tables and the views below. */
-import { IS_ANSWERED } from '../../trace/model/state/answers.ts';
 import {
   CATCH_UP_TYPES,
   CHAIN_START_KINDS,
@@ -11,14 +10,8 @@ import {
   IS_RESTART,
   STARTS_WITHOUT_ENTRY,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
-import { HANG_FACTOR } from '../../trace/model/load/latency-sample.ts';
-import { LATENCY_MEASURES } from './latency-measures.ts';
+import { LATENCY_SQL, LONGEST_WAIT_SQL, WINDOW_VIEWS_SQL } from './client-sql.ts';
 import { LOST_WRITES_SQL } from './lost-writes-sql.ts';
-
-const LATENCY_COLUMNS = Array.from(LATENCY_MEASURES, ([id, { kind, share }]) => {
-  const ranks = `${kind === 'read' ? '' : 'NOT '}is_read AND share >= ${share}`;
-  return `  min(ns) FILTER (WHERE ${ranks} AND NOT is_open) / 1e6 AS ${id}, min(ns) FILTER (WHERE ${ranks}) / 1e6 AS ${id}AtLeast,`;
-}).join('\n');
 
 /**
  * SQL views shared by the queries that compute measures. The views exclude the history that builds given logs, and
@@ -26,24 +19,34 @@ const LATENCY_COLUMNS = Array.from(LATENCY_MEASURES, ([id, { kind, share }]) => 
  */
 export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
   coalesce(min(at_ns) FILTER (WHERE body ->> '$.command.kind' = 'logs-built'), 0) AS begin_ns,
-  coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
-  coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started' OR body ->> '$.command.kind' IN ('zero-fault', 'logs-built')), 0) AS calm_ns
-FROM event WHERE kind IN ('operator', 'fault-started');
+  coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns
+FROM event WHERE kind = 'operator';
 CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns BETWEEN (SELECT begin_ns FROM trial_time) AND (SELECT end_ns FROM trial_time);
 CREATE TEMP VIEW decided AS SELECT nullif(max(body ->> '$.to') - (
   SELECT coalesce(max(body ->> '$.to'), 0) FROM event WHERE kind = 'commit' AND at_ns < (SELECT begin_ns FROM trial_time)
 ), 0) AS decisions FROM trial WHERE kind = 'commit';
-CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number, first_number
-FROM trial_time JOIN leaderless ON from_ns <= end_ns LEFT JOIN (
-  SELECT started_ns, max(election.number) AS number, min(election.number) AS first_number FROM election, trial_time
-  WHERE number > 1 AND elected_ns <= end_ns GROUP BY started_ns
-) ON started_ns = from_ns;
-CREATE TEMP VIEW decisive AS SELECT * FROM loss, (
-  SELECT coalesce(max(at_ns), 0) AS fault_ns FROM trial WHERE kind = 'fault-started' AND at_ns <= (SELECT max(lost_ns) FROM loss)
+${WINDOW_VIEWS_SQL}
+CREATE TEMP VIEW loss AS WITH period AS MATERIALIZED (
+  SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns <= coalesce(stop_ns, end_ns)
+  WHERE coalesce(l.to_ns, 9e15) > coalesce(start_ns, -1) AND NOT EXISTS (SELECT 1 FROM setup s WHERE l.from_ns >= s.from_ns AND l.to_ns <= s.to_ns)
+),
+begun AS ( -- a fault that removes a leader before its first commit starts another failover
+  SELECT *, from_ns AS lost_ns FROM period
+  UNION SELECT p.*, coalesce(f.applied_ns, f.from_ns) FROM period p JOIN election e ON e.started_ns = p.from_ns AND e.number > 1
+  JOIN fault f ON f.from_ns >= e.elected_ns AND f.from_ns < coalesce(p.to_ns, p.end_ns)
+  JOIN lane ON lane.node = e.leader AND lane.role = 'leader' AND lane.term = e.term AND lane.from_ns <= f.from_ns AND coalesce(lane.to_ns, 9e15) >= f.from_ns
+  WHERE (f.type IN ('kill', 'stop', 'pause', 'power-loss') AND e.leader IN (SELECT value FROM json_each(f.targets)))
+    OR (f.type = 'partition' AND 2 * (SELECT count(*) FROM json_each(f.targets) WHERE value LIKE e.leader || '>%') >= (SELECT json_array_length(nodes) FROM run))
+)
+SELECT lost_ns, to_ns, (SELECT max(number) FROM election WHERE number > 1 AND started_ns = from_ns AND elected_ns <= end_ns AND (begun.lost_ns = from_ns OR elected_ns > begun.lost_ns)) AS number,
+  (SELECT min(number) FROM election WHERE number > 1 AND started_ns = from_ns AND elected_ns <= end_ns AND (begun.lost_ns = from_ns OR elected_ns > begun.lost_ns)) AS first_number
+FROM begun;
+CREATE TEMP VIEW decisive AS WITH candidate AS MATERIALIZED (SELECT * FROM loss)
+SELECT * FROM candidate, (
+  SELECT coalesce(max(at_ns), 0) AS fault_ns FROM trial WHERE kind = 'fault-started' AND at_ns <= (SELECT max(lost_ns) FROM candidate)
 )
 WHERE lost_ns >= fault_ns ORDER BY lost_ns LIMIT 1;
-CREATE TEMP VIEW replacing AS SELECT e.number, e.term, e.leader, e.elected_ns, e.first_commit_ns,
-  e.detection_ms, e.campaign_ms, e.first_commit_ms, e.downtime_ms, ${ELECTION_START_NS} AS lost_ns, previous.term AS previous_term
+CREATE TEMP VIEW replacing AS SELECT e.number, e.term, e.leader, e.elected_ns, ${ELECTION_START_NS} AS lost_ns, previous.term AS previous_term
 FROM decisive JOIN election e USING (number) JOIN election earliest ON earliest.number = first_number
 JOIN election previous ON previous.number = first_number - 1;
 CREATE TEMP VIEW led AS SELECT protocol <> 'basic-paxos' AS is_led FROM run;
@@ -60,33 +63,44 @@ FROM event;`;
  * each row. Users' scripts read the results by position, so add a new query at the end.
  */
 export const MEASURE_QUERIES: readonly string[] = [
-  `SELECT (SELECT total(min(coalesce(to_ns, end_ns), end_ns) - from_ns) / 1e6 FROM outage WHERE from_ns < end_ns) AS unavailable FROM trial_time
-WHERE EXISTS (SELECT 1 FROM election WHERE elected_ns <= end_ns) OR EXISTS (SELECT 1 FROM operation WHERE completed_ns <= end_ns AND outcome = 'ok')`,
+  `WITH cut AS (
+  SELECT min(coalesce(o.to_ns, 9e15), m.to_ns) - max(o.from_ns, m.from_ns, coalesce(s.to_ns, 0)) AS ns, coalesce(o.to_ns, 9e15) > end_ns AND m.to_ns = end_ns AS is_open
+  FROM measured m JOIN outage o ON o.from_ns <= m.to_ns LEFT JOIN setup s ON o.from_ns >= s.from_ns AND o.from_ns < s.to_ns
+),
+summed AS (SELECT total(max(ns, 0)) / 1e6 AS ms, total(is_open) AS open FROM cut)
+SELECT iif(open, NULL, ms) AS unavailable, ms AS unavailableAtLeast FROM summed, trial_time, led
+WHERE NOT is_led OR EXISTS (SELECT 1 FROM election WHERE elected_ns <= end_ns) OR EXISTS (SELECT 1 FROM operation WHERE completed_ns <= end_ns AND outcome = 'ok')`,
   `SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time`,
-  `SELECT nullif(count(*), 0) - 1 AS leaderChanges FROM election, trial_time WHERE elected_ns <= end_ns`,
-  `SELECT detection_ms + campaign_ms AS election, detection_ms AS detection, campaign_ms AS campaign,
-  iif(to_ns IS NULL, (end_ns - decisive.lost_ns) / 1e6, NULL) AS electionAtLeast
-FROM decisive JOIN trial_time LEFT JOIN replacing USING (number)`,
-  `WITH served AS MATERIALIZED (
-  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE ${IS_ANSWERED} AND completed_ns <= end_ns) AS served_ns
-  FROM trial_time
+  `SELECT iif(count(*) = 0, NULL, count(*) FILTER (
+  WHERE number > 1 AND elected_ns BETWEEN m.from_ns AND m.to_ns AND NOT EXISTS (SELECT 1 FROM setup s WHERE elected_ns BETWEEN s.from_ns AND s.to_ns)
+)) AS leaderChanges FROM measured m JOIN election ON elected_ns <= end_ns`,
+  `WITH failover AS MATERIALIZED (
+  SELECT d.lost_ns, d.to_ns IS NULL AND e.number IS NULL AS is_open, end_ns, elected_ns, iif(started_ns = d.lost_ns, detection_ms, NULL) AS detection_ms,
+    (SELECT coalesce(min(at_ns), 9e15) FROM trial WHERE kind = 'role' AND at_ns >= d.lost_ns AND body ->> '$.to' = 'candidate') AS candidacy_ns,
+    (SELECT coalesce(min(at_ns), 9e15) FROM trial WHERE kind = 'role' AND at_ns >= d.lost_ns AND body ->> '$.to' = 'pre-candidate') AS pre_vote_ns
+  FROM decisive d JOIN trial_time LEFT JOIN election e ON e.number = first_number
 ),
-in_flight AS ( -- since the last answer
-  SELECT max(invoked_ns, served_ns) AS from_ns, min(coalesce(completed_ns, end_ns), end_ns) AS to_ns FROM served, operation
-  WHERE invoked_ns <= end_ns AND coalesce(completed_ns, end_ns) > served_ns
-),
-waited AS (
-  SELECT to_ns - max(from_ns, coalesce(max(to_ns) OVER (ORDER BY from_ns ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0)) AS ns
-  FROM in_flight
+noticed AS (
+  SELECT *, coalesce(detection_ms, (min(candidacy_ns, pre_vote_ns, coalesce(elected_ns, end_ns)) - lost_ns) / 1e6) AS noticed_ms FROM failover
 )
-SELECT iif(first_commit_ns <= end_ns, first_commit_ms, NULL) AS firstCommit,
-  iif(served_ns > coalesce(first_commit_ns, elected_ns), downtime_ms, NULL) AS downtime,
-  iif(to_ns IS NULL, (SELECT sum(ns) FROM waited WHERE ns > 0) / 1e6, NULL) AS downtimeAtLeast
-FROM decisive JOIN served LEFT JOIN replacing USING (number)`,
-  `SELECT (min(completed_ns) - lost_ns) / 1e6 AS outage, (end_ns - lost_ns) / 1e6 AS outageAtLeast
-FROM (
-  SELECT lost_ns FROM decisive UNION ALL SELECT max(at_ns) FROM trial, led WHERE kind = 'fault-started' AND NOT is_led
-) JOIN trial_time LEFT JOIN operation ON invoked_ns >= lost_ns AND completed_ns <= end_ns AND outcome = 'ok'
+SELECT (elected_ns - lost_ns) / 1e6 AS election,
+  iif(elected_ns IS NOT NULL OR (is_open AND candidacy_ns <= min(pre_vote_ns, end_ns)), noticed_ms, NULL) AS detection,
+  (elected_ns - lost_ns) / 1e6 - noticed_ms AS campaign,
+  iif(is_open, (end_ns - lost_ns) / 1e6, NULL) AS electionAtLeast, iif(is_open, noticed_ms, NULL) AS detectionAtLeast,
+  iif(is_open AND candidacy_ns <= end_ns, (end_ns - candidacy_ns) / 1e6, NULL) AS campaignAtLeast
+FROM noticed`,
+  `WITH failover AS (
+  SELECT iif(d.to_ns = elected_ns AND first_commit_ms IS NULL, NULL, d.to_ns - elected_ns) / 1e6 AS ms, iif(d.to_ns IS NULL, end_ns - elected_ns, NULL) / 1e6 AS least_ms
+  FROM decisive d JOIN trial_time JOIN election e ON e.number = first_number
+)
+SELECT ms AS firstCommit, iif(is_open, NULL, wait_ms) AS downtime, wait_ms AS downtimeAtLeast, least_ms AS firstCommitAtLeast
+FROM (${LONGEST_WAIT_SQL}) LEFT JOIN failover`,
+  `WITH lost AS MATERIALIZED (
+  SELECT lost_ns FROM decisive UNION ALL
+  SELECT coalesce((SELECT max(from_ns) FROM outage WHERE from_ns <= m.to_ns AND coalesce(to_ns, 9e15) > m.from_ns), fault_ns) FROM measured m, led WHERE NOT is_led
+)
+SELECT (min(completed_ns) - lost_ns) / 1e6 AS outage, (end_ns - lost_ns) / 1e6 AS outageAtLeast
+FROM lost JOIN trial_time LEFT JOIN operation ON invoked_ns >= lost_ns AND completed_ns <= end_ns AND outcome = 'ok'
 WHERE lost_ns IS NOT NULL`,
   `WITH candidacy AS MATERIALIZED (
   SELECT term, source, at_ns FROM trial WHERE kind = 'role' AND body ->> '$.to' = 'candidate'
@@ -96,42 +110,17 @@ contested AS ( -- split_ns is when the term got its second candidate
   FROM candidacy a LEFT JOIN candidacy b ON b.term = a.term AND b.source <> a.source GROUP BY a.term
 ),
 won AS MATERIALIZED ( -- while there is no winner, all terms since the last leader count
-  SELECT term, elected_ns, previous_term AS earlier FROM replacing
+  SELECT e.term, e.elected_ns, previous.term AS earlier FROM decisive JOIN election e ON e.number = first_number JOIN election previous ON previous.number = first_number - 1
   UNION ALL SELECT 9e15, 9e15, (SELECT max(term) FROM election, trial_time WHERE elected_ns <= end_ns) FROM decisive
   WHERE number IS NULL AND to_ns IS NULL
 )
-SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns) AS splitVotes
+SELECT iif(won.term < 9e15, count(c.term), NULL) AS termsWithoutLeader,
+  iif(won.term < 9e15, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns), NULL) AS splitVotes,
+  count(c.term) AS termsWithoutLeaderAtLeast, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns) AS splitVotesAtLeast
 FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term AND c.first_ns <= won.elected_ns
   AND c.term NOT IN (SELECT term FROM election, trial_time WHERE elected_ns <= end_ns)
 GROUP BY won.term`,
-  `WITH measured AS MATERIALIZED (
-  SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
-),
-timed AS MATERIALIZED (
-  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, ${IS_ANSWERED} AS is_answered,
-    o.invoked_ns, o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
-  FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
-  WHERE o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns
-),
-longest AS (
-  SELECT is_read, max(completed_ns - due_ns) AS ns, max(completed_ns - invoked_ns) AS answer_ns FROM timed WHERE is_acknowledged GROUP BY is_read
-),
-counted AS (
-  SELECT is_read, 0 AS is_open, completed_ns - due_ns AS ns FROM timed WHERE is_acknowledged
-  UNION ALL -- an answer during the shutdown is too late if it was overdue at the end, and took far longer than every measured one
-  SELECT is_read, 1, max(min(coalesce(completed_ns, end_ns), end_ns) - due_ns, coalesce(ns, 0)) FROM timed LEFT JOIN longest USING (is_read)
-  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0)
-    AND completed_ns - invoked_ns > ${HANG_FACTOR} * coalesce(answer_ns, 0))
-),
-ranked AS MATERIALIZED ( -- an operation without an answer ranks as the slowest
-  SELECT *, cume_dist() OVER (PARTITION BY is_read ORDER BY is_open, ns) AS share FROM counted
-)
-SELECT
-${LATENCY_COLUMNS}
-  count(*) FILTER (WHERE NOT is_read AND NOT is_open) * 1e9 / (SELECT end_ns - from_ns FROM measured WHERE end_ns > from_ns) AS throughput,
-  total(is_open AND NOT is_read) / (SELECT count(*) FROM timed WHERE NOT is_read) AS unansweredShare,
-  total(is_open AND is_read) / (SELECT count(*) FROM timed WHERE is_read) AS unansweredReadShare
-FROM ranked`,
+  LATENCY_SQL,
   LOST_WRITES_SQL,
   `WITH done AS (
   SELECT nullif(count(*), 0) + (

@@ -6,16 +6,23 @@ import {
   ENDS_WITHOUT_QUORUM,
 } from '../model/results.ts';
 import { DEPOSED_LEADERS, FAILOVER_TIMES } from './elections.ts';
-import { getOperationKind, getPartNames, LATENCY_MEASURES, OPERATION_VALUES } from './latency-measures.ts';
+import {
+  getOperationKind,
+  getPartNames,
+  isOfWindow,
+  LATENCY_MEASURES,
+  UNANSWERED_SHARES,
+} from './latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from './load-values.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
+import { WINDOW_VALUES } from './window-values.ts';
 
 /**
  * True if any outage at the end of a trial can explain the value of a measure. A trial about a failover may well end
  * before the new leader commits, so only a lost quorum explains its value.
  */
 export function isExplainedByOutage(id: string): boolean {
-  return id === 'unavailable' || getOperationKind(id) !== undefined;
+  return isOfWindow(id) && id !== 'leaderChanges';
 }
 
 /** @param all Everything that the trial has measured. */
@@ -31,10 +38,10 @@ export function selectStoredValues(
     (id) => isExplainedByOutage(id) || (FAILOVER_TIMES.has(id) && all[ENDS_WITHOUT_QUORUM]),
   );
   const endsInOutage = isNews && all['unavailable'] && all[ENDS_IN_OUTAGE];
-  const always = [...ids, ...latencies.map(([, { kind }]) => OPERATION_VALUES[kind].unansweredShare)];
+  const always = [...ids, ...latencies.map(([, { kind }]) => UNANSWERED_SHARES[kind])];
   const ifPresent = [
     ...latencies.flatMap(([id]) => Object.values(getPartNames(id))),
-    ...kinds.map((kind) => OPERATION_VALUES[kind].absent),
+    ...(ids.some(isOfWindow) ? Object.values(WINDOW_VALUES) : []),
     ...(needsLoad ? Object.values(LOAD_VALUES) : []),
     ...(endsInOutage
       ? [ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM, ENDS_PARTITIONED, ENDS_WITH_OMITTED_NODE].filter(

@@ -1,11 +1,12 @@
 /** Summarizes what the lab's own clients added to the trials of a grid point. */
 import { getQuantileRank } from '../../runtime/quantile.ts';
 import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
-import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency.ts';
 import { getPartNames } from './latency-measures.ts';
 import { readBacklog } from './load-values.ts';
 import { ENDS_IN_OUTAGE, type GridPointResults, type MeasureStatistics } from '../model/results.ts';
-import type { MeasuredValue } from './metric-collector.ts';
+import type { MeasuredValue } from './measured-value.ts';
+import { readMeasuredTime } from './window-values.ts';
 
 interface Trial {
   readonly readings: Readonly<Record<string, MeasuredValue>>;
@@ -41,6 +42,12 @@ export function summarizeOverload(trials: readonly Trial[]): Pick<GridPointResul
   if (found === undefined) return {};
   const { perSecond, reachedPerSecond, clients, due, sent } = found.backlog;
   return { overload: { trials: found.trials, perSecond, reachedPerSecond, clients, due, sent } };
+}
+
+export function summarizeMeasuredTime(trials: readonly Trial[]): Pick<GridPointResults, 'measured'> {
+  const times = trials.flatMap(({ readings }) => readMeasuredTime(readings) ?? []);
+  const measured = selectMedian(times, ({ ms }) => ms);
+  return measured ? { measured } : {};
 }
 
 export function summarizeLatencyParts(

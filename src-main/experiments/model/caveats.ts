@@ -3,6 +3,7 @@ import { formatPercent } from '../../text/amounts.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import type { GridPointResults, MeasureTitleAndUnit, TrialChecks } from './results.ts';
 import { describeCondition } from './grid-point-names.ts';
+import { formatMeasuredTime } from '../../text/measured-time.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
 
@@ -23,6 +24,14 @@ export function describeSafety(points: readonly CountedTrials[], ruleNames = '')
       : `No safety violation in ${trials}.`;
   const others = sum('trials') + sum('failed') - checked;
   return others === 0 ? verdict : `${verdict} Not checked: ${pluralizePlain(others, 'trial')}.`;
+}
+
+/** Says which time the trials measured. Undefined if no measure depends on it. */
+export function describeMeasuredTimes(
+  points: readonly Pick<GridPointResults, 'measured'>[],
+): string | undefined {
+  const times = points.flatMap(({ measured }) => measured ?? []);
+  return times.length === 0 ? undefined : `Measured in a typical trial: ${formatMeasuredTime(...times)}.`;
 }
 
 /** Says how often a run was repeated because the machine slept. Undefined if none was. */
@@ -63,7 +72,7 @@ export function describeUnanswered<Point extends Pick<GridPointResults, 'figures
   formatName: (point: Point) => string,
 ): string | undefined {
   if (measure?.latency === undefined) return undefined;
-  const { of: noun, omitsUnanswered } = measure.latency;
+  const { of: noun } = measure.latency;
   const shareOf = ({ figures }: Point) => figures[measure.id]?.unansweredShare;
   const [worst, ...others] = points
     .filter(
@@ -74,7 +83,7 @@ export function describeUnanswered<Point extends Pick<GridPointResults, 'figures
   if (shareOf(worst) === null) return `The share of ${noun}s that got no answer is unknown.`;
   const share = `${others.length > 0 ? 'Up to ' : ''}${formatUnansweredShare(shareOf(worst))}`;
   const where = points.length > 1 ? ` (at ${formatName(worst)})` : '';
-  return `${share} of the ${noun}s${where} got no answer${omitsUnanswered ? ', and the latency leaves them out' : ''}.`;
+  return `${share} of the ${noun}s${where} got no answer.`;
 }
 
 const NOTABLE_SPLIT_RATE_GAP = 0.2;

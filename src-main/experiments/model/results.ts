@@ -4,6 +4,7 @@
  */
 import type { FigureChoice } from './figure-choice.ts';
 import type { RealRun } from './real-run.ts';
+import type { MeasuredTime } from '../../text/measured-time.ts';
 
 /** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
 export type ResultsId = string;
@@ -58,7 +59,7 @@ export interface MeasureTitleAndUnit {
   /** One of `ms`, `count`, `bytes`, `per second` and `%`. */
   readonly unit: string;
   /** For a latency: the operations that it describes, and whether it leaves out those without an answer. */
-  readonly latency?: { readonly of: 'write' | 'read'; readonly omitsUnanswered: boolean };
+  readonly latency?: { readonly of: 'write' | 'read' };
 }
 
 /** The maximum length, in characters, of an experiment file submitted from the UI. */
@@ -311,6 +312,8 @@ export interface GridPointResults extends TrialChecks {
   readonly failure: string | null;
   /** Present if trials did not sustain their load. All fields except `trials` describe the median one. */
   readonly overload?: GridPointOverload;
+  /** The time that a typical trial measured. Absent if no measure depends on it, and in results of earlier releases. */
+  readonly measured?: MeasuredTime;
   readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;

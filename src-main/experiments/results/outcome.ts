@@ -114,7 +114,7 @@ export function getMeasureSummary(
     id,
     title: (hasGroups && name === undefined && groupTitle) || title,
     unit,
-    latency: { of: kind, omitsUnanswered: hasGroups },
+    latency: { of: kind },
   };
 }
 

@@ -4,6 +4,8 @@ import type { ExperimentFields } from '../trials/experiment-fields.ts';
 import { expandGrid } from '../trials/parameters.ts';
 import { readPublishedCurveSet, type PublishedCurveSet } from '../trials/published.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
+import { uncapitalize } from '../../text/words.ts';
 
 /** Returns the outline with the settings of the most recent run. */
 export function readStoredOutline(saved: ExperimentResultsDatabase): ExperimentOutline {
@@ -24,7 +26,12 @@ export function buildOutline(saved: ExperimentResultsDatabase, fields: Experimen
     ...(systems[at] && { system: systems[at] }),
     published: curves?.get(String(labels[published?.by ?? ''])),
   }));
-  return createExperimentFromGrid({ ...fields, engine: head.engine, seed: head.seed }, points);
+  const formerTitles = (saved.corrections?.measures ?? []).flatMap((id) => {
+    const title = MEASURES_BY_ID.get(id)?.formerTitle;
+    return title === undefined ? [] : [[id, uncapitalize(title)] as const];
+  });
+  const names = { ...Object.fromEntries(formerTitles), ...fields.names };
+  return createExperimentFromGrid({ ...fields, names, engine: head.engine, seed: head.seed }, points);
 }
 
 /** Returns the published curves that an experiment names, or undefined if it names none or they were renamed. */

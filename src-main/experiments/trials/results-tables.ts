@@ -4,7 +4,7 @@
  */
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasuredValue } from '../measures/metric-collector.ts';
+import type { MeasuredValue } from '../measures/measured-value.ts';
 import type { Corrections } from '../model/results.ts';
 import type { MachineTimingNoise } from './noise.ts';
 import { findCorrections, provenanceSchema } from './provenance.ts';

@@ -7,10 +7,11 @@ import path from 'node:path';
 import { SimulatedRunChecker } from '../../checks/live/simulated-run-checker.ts';
 import { readQuorums } from '../../trace/model/elections/quorums.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
-import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
+import { measureGroupClients, summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
-import { computeGroupLatencies, computeGroupMeasures } from '../measures/group-measures.ts';
+import { toClientValues } from '../measures/clients.ts';
+import { computeGroupMeasures } from '../measures/group-measures.ts';
 import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { selectStoredValues } from '../measures/stored-values.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
@@ -105,10 +106,10 @@ function readGroupMeasures(
   groups: MultiGroupSimulation,
   failure: string | null,
 ): TrialResult['readings'] {
-  const [overview, summary] = [groups.getOverview(0), summarizeGroups(groups)];
+  const clients = measureGroupClients(groups);
   return selectStoredValues(ids, {
-    ...computeGroupMeasures(overview, summary),
-    ...computeGroupLatencies(groups.operationLog, overview.endNs, summary),
+    ...computeGroupMeasures(groups.getOverview(0), summarizeGroups(groups, clients), clients.window),
+    ...toClientValues(groups.operationLog, clients),
     // A total of 0 would claim that steps which never ran did no harm.
     ...(failure !== null && { unavailable: null }),
   });

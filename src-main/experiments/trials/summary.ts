@@ -22,7 +22,11 @@ import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
-import { summarizeLatencyParts, summarizeOverload } from '../measures/summarize-load.ts';
+import {
+  summarizeLatencyParts,
+  summarizeMeasuredTime,
+  summarizeOverload,
+} from '../measures/summarize-load.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ResultsFile } from './results-file.ts';
 import { describeUnmet } from './rule-checks.ts';
@@ -114,6 +118,7 @@ export function summarizeGridPoint(
     failure: without.find(({ failure }) => failure !== null)?.failure ?? unmet ?? null,
     ...countChecks(trials),
     ...summarizeOverload(trials),
+    ...summarizeMeasuredTime(trials),
     figures: Object.fromEntries(figures),
     rates: Object.fromEntries(rates) as Record<string, number>,
     medianNotWithin: isLoose ? rule.medianWithin : null,

@@ -1,7 +1,7 @@
 import { planScenarioRun, type ScenarioRunPlan } from '../../scenarios/planning/plan-scenario-run.ts';
 import { getUndefinedMarker } from '../measures/explain-absent-value.ts';
 import { fitsGroups } from '../measures/measures.ts';
-import type { MeasuredValue } from '../measures/metric-collector.ts';
+import type { MeasuredValue } from '../measures/measured-value.ts';
 import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
 import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';

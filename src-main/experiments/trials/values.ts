@@ -1,5 +1,5 @@
 /** Reads the values of one measure from trials. */
-import { LATENCY_MEASURES, OPERATION_VALUES } from '../measures/latency-measures.ts';
+import { LATENCY_MEASURES, UNANSWERED_SHARES } from '../measures/latency-measures.ts';
 import { isCensoredMeasure } from '../model/lower-bounds.ts';
 import type { MeasureStatistics } from '../model/results.ts';
 import { mean } from '../statistics/quantiles.ts';
@@ -23,6 +23,6 @@ export function summarizeUnanswered(
 ): Pick<MeasureStatistics, 'unansweredShare'> {
   const kind = LATENCY_MEASURES.get(measure)?.kind;
   if (kind === undefined) return {};
-  const shares = listLowestValues(readSample(trials, OPERATION_VALUES[kind].unansweredShare));
+  const shares = listLowestValues(readSample(trials, UNANSWERED_SHARES[kind]));
   return { unansweredShare: shares.length === 0 ? null : mean(shares) };
 }

@@ -4,12 +4,13 @@ import type { WhatIfMeasure } from '../model/what-if.ts';
 import { formatChangedMs } from '../plan/timer-advice.ts';
 import { compareSamples, compareSlowRuns } from './compare-samples.ts';
 import { listReadings, toRow, type Sample } from './samples.ts';
+import { findOverload } from '../measures/summarize-load.ts';
 
 export const PREVENTS_ELECTION = 'Prevents the election';
 
 interface RunComparison {
-  /** `overloaded`: lower bounds leave the order of the two latencies open. */
-  readonly outcome: ReturnType<typeof compareSamples> | 'overloaded';
+  /** `open`: lower bounds leave the order of the two values open. `overloaded`: the same, because of the load. */
+  readonly outcome: ReturnType<typeof compareSamples> | 'open' | 'overloaded';
   /** True if the outcome is that of the recovery, which is only a small part of the outage. */
   readonly isMinor: boolean;
   readonly effects: readonly string[];
@@ -26,10 +27,12 @@ export function compareRuns(
   const [before, after] = [without.values, changed.values];
   const whole = compareSamples(before, after, measure.id);
   if (without.isLowerBound || changed.isLowerBound) {
-    // A lower bound only shows that its own latency is higher than an exact one.
+    // A lower bound only shows that its own value is higher than an exact one.
     const isShown =
       (whole === 'helps' && !changed.isLowerBound) || (whole === 'hurts' && !without.isLowerBound);
-    return { outcome: isShown ? whole : 'overloaded', isMinor: false, effects: [] };
+    const isOverloaded =
+      measure.id === 'write-latency' && [baseline, sample].some(({ trials }) => findOverload(trials));
+    return { outcome: isShown ? whole : isOverloaded ? 'overloaded' : 'open', isMinor: false, effects: [] };
   }
   if (measure.unit !== 'ms' || whole === 'helps' || whole === 'hurts')
     return { outcome: whole, isMinor: false, effects: [] };

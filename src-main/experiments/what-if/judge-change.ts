@@ -49,6 +49,7 @@ export const VERDICT_TEXTS = {
   helps: 'Helps',
   same: 'No difference',
   unclear: 'No clear difference',
+  open: 'Not compared: runs did not recover',
   overloaded: 'Not compared: load not sustained',
   hurts: 'Hurts',
   unsafe: 'Unsafe',
@@ -85,7 +86,7 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
   const change: WhatIfChange = {
     ...row,
     typicalSeed: unsafe[0]?.seed ?? row.typicalSeed,
-    verdict: outcome === 'unclear' || outcome === 'overloaded' ? 'same' : outcome,
+    verdict: outcome === 'unclear' || outcome === 'open' || outcome === 'overloaded' ? 'same' : outcome,
     verdictText: VERDICT_TEXTS[outcome],
     effects: [
       ...describeOpenOutages(sample),

@@ -1,15 +1,12 @@
 /** Turns the trials of one setting into the values of the compared measure. */
 import { median, quantile } from '../../runtime/quantile.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { UNANSWERED_SHARE } from '../model/results.ts';
 import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
 import { mean } from '../statistics/quantiles.ts';
 import { listLowestValues } from '../statistics/sample.ts';
-import { findOverload } from '../measures/summarize-load.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { readSample } from '../trials/values.ts';
-import { validateDraft } from './scenario-draft.ts';
 import type { Variant } from './variant.ts';
 
 export const MEASURES = {
@@ -19,8 +16,8 @@ export const MEASURES = {
   expectations: { id: 'expectations', title: 'Runs with the incident', unit: 'runs' },
 } as const satisfies Record<WhatIfMeasure['id'], WhatIfMeasure>;
 
-/** So few overloaded runs hardly move the median or the ranks. */
-const OVERLOADED_SHARE_MAX = 0.1;
+/** So few lower bounds hardly move the median or the ranks. */
+const BOUNDS_SHARE_MAX = 0.1;
 
 export interface Sample {
   readonly variant: Variant;
@@ -35,9 +32,8 @@ export function listReadings(trials: readonly TrialResult[], measure: string): n
 /** Summarizes the trials that have a value. */
 export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure): WhatIfRow {
   const { name, title, detail } = variant;
-  const patienceMs = validateDraft(variant.draft).patience ?? 0;
   const runs = trials.flatMap((trial) => {
-    const value = readValue(trial, id, name === 'baseline', patienceMs);
+    const value = readValue(trial, id, name === 'baseline');
     return value === undefined ? [] : { seed: trial.seed, value: round(value) };
   });
   const values = runs.map(({ value }) => value);
@@ -47,8 +43,9 @@ export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure):
   const outages = listReadings(trials, 'unavailable');
   const getOutageMs = (share: number): number | null =>
     outages.length === 0 ? null : round(quantile(outages, share));
-  const isLowerBound =
-    id === 'write-latency' && (findOverload(trials)?.trials ?? 0) > OVERLOADED_SHARE_MAX * trials.length;
+  const bounds =
+    unit === 'ms' ? readSample(trials, id === 'unavailable' ? id : 'commitLatencyP99').bounds : [];
+  const isLowerBound = bounds.length > BOUNDS_SHARE_MAX * trials.length;
   return {
     name,
     title,
@@ -71,7 +68,6 @@ function readValue(
   trial: TrialResult,
   measure: WhatIfMeasure['id'],
   isBaseline: boolean,
-  patienceMs: number,
 ): number | undefined {
   const isComplete = trial.failure === null;
   const read = (id: string): number | undefined => (isComplete ? listReadings([trial], id)[0] : undefined);
@@ -79,10 +75,7 @@ function readValue(
     case 'unavailable':
       return read('unavailable');
     case 'write-latency':
-      // A refused write has waited only briefly, but a setting that loses writes must not look fast.
-      return (read(UNANSWERED_SHARE) ?? 0) > 0.01
-        ? Math.max(read('commitLatencyP99') ?? 0, patienceMs)
-        : read('commitLatencyP99');
+      return read('commitLatencyP99');
     case 'violations':
       if (listViolatedRules(trial).length > 0) return 1;
       return isComplete ? 0 : undefined;

@@ -55,6 +55,8 @@ export function writeHeadline(
     return 'The load was not sustained, so the lab cannot tell whether a change would have helped';
   if (first?.name !== 'custom') return describeNoBenefit(comparison, judgements, isComplete, conditions);
   if (first.verdict === 'helps') return 'Your change would have helped, but it is not recommended';
+  if (first.verdictText === VERDICT_TEXTS.open)
+    return 'Runs ended before the cluster had recovered, so the lab cannot tell whether your change would have helped';
   if (keepsLeader(first, comparison))
     return `Your change would have prevented the election, but ${first.verdict === 'hurts' ? 'lengthened' : 'not shortened'} the outage${conditions}`;
   return `Your change would have made ${first.verdict === 'hurts' ? 'it worse' : first.verdictText.toLowerCase()}${conditions}`;

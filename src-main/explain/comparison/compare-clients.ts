@@ -1,14 +1,16 @@
 /** Decides what differed for the clients of two runs. `describe-comparison.ts` puts the result into words. */
 import { getVocabulary, type RunVerdict } from '../../api/index.ts';
 import { countLostWrites, NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
-import type { Latency } from '../../trace/model/load/latency-sample.ts';
+import type { Latency } from '../../trace/model/load/latency.ts';
 import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
 import { listFindings } from '../findings/check-rows.ts';
 import { findGravestRule, isSeenByClients } from '../findings/describe-harm.ts';
 import { FEW_WRITES_MIN, WRITES_MIN } from '../slowdowns/compare-writes.ts';
 import { isWaitLikeOutage, isWaitMuchLonger } from '../wording/client-wait.ts';
-import type { ComparedRunResults, ComparedWrites } from './load-compared-run.ts';
+import type { ComparedRunResults } from './load-compared-run.ts';
 import { measureOutages, type MeasuredOutages, type OutageTime } from './measure-outages.ts';
+import type { OperationMeasures } from '../../trace/model/load/client-meter.ts';
+import type { ClientWait } from '../../trace/model/load/client-waits.ts';
 
 /** A time differs clearly if it is this many times the other. Two election timeouts can differ by less through chance. */
 export const NOTABLE_RATIO = 1.5;
@@ -28,9 +30,9 @@ export interface ClientResult {
   /** True if the protocol needs a leader, and the run never elected one. */
   readonly hadNoLeader: boolean;
   readonly outages: MeasuredOutages;
-  /** The longest time without an answer. Null if it is unknown, or if no client waited. */
-  readonly waitMs: number | null;
-  readonly writes: ComparedWrites | null;
+  /** The longest wait. Null if it is unknown, or if no client waited. */
+  readonly wait: ClientWait | null;
+  readonly writes: OperationMeasures | null;
 }
 
 /** In the order of their harm. Lost data and violations are listed even if both runs have them. */
@@ -82,11 +84,11 @@ export function compareClients(runA: CheckedRun, runB: CheckedRun): ClientCompar
     violation: either(({ violation }) => typeof violation === 'object'),
     'no-leader': either((one) => one.hadNoLeader),
     'open-outage': either(({ outages }) => outages.open !== null),
-    'long-wait': either((one, other) => hasLongWait(one) && waitsLonger(one.waitMs, other.waitMs)),
+    'long-wait': either((one, other) => hasLongWait(one) && waitsLonger(one.wait, other.wait)),
     'longest-outage': either((one, other) => isLonger(one.outages.longest, other.outages.longest)),
     'outage-sum': either((one, other) => isLonger(one.outages.sum, other.outages.sum)),
     unacknowledged: either((one, other) => failsMoreWrites(one.writes, other.writes)),
-    wait: operations >= WRITES_MIN && either((one, other) => waitsLonger(one.waitMs, other.waitMs)),
+    wait: operations >= WRITES_MIN && either((one, other) => waitsLonger(one.wait, other.wait)),
     median:
       acknowledged >= WRITES_MIN &&
       either((one, other) => isSlower(one.writes?.p50, other.writes?.p50, medianLimits)),
@@ -100,15 +102,14 @@ export function compareClients(runA: CheckedRun, runB: CheckedRun): ClientCompar
 }
 
 function toClientResult(run: CheckedRun): ClientResult {
-  const { info, elections, unanswered, writes } = run;
-  const waitMs = getLongestDowntimeMs(info, unanswered);
+  const { info, elections, clients, writes } = run;
   const showsElections = info.coverage.roles === 'full' && !info.isMissingEvents;
   return {
     violation: findClientViolation(run),
     hadNoLeader:
       showsElections && getVocabulary(info.protocol, info.coverage).isLed && elections.length === 0,
     outages: measureOutages(run),
-    waitMs: waitMs === 'unknown' ? null : waitMs,
+    wait: getLongestDowntimeMs(info, clients.longestWait) === 'unknown' ? null : clients.longestWait,
     writes,
   };
 }
@@ -132,19 +133,20 @@ function isLonger(one: OutageTime, other: OutageTime): boolean {
   return one.ns > 0 && one.ns >= NOTABLE_RATIO * other.ns;
 }
 
-function failsMoreWrites(one: ComparedWrites | null, other: ComparedWrites | null): boolean {
-  if (one === null || other === null || other.sent < FEW_WRITES_MIN) return false;
-  const expected = (one.sent * other.unacknowledged) / other.sent;
-  return one.unacknowledged >= Math.max(NOTABLE_RATIO * expected, expected + FEW_WRITES_MIN);
+function failsMoreWrites(one: OperationMeasures | null, other: OperationMeasures | null): boolean {
+  if (one === null || other === null || other.count < FEW_WRITES_MIN) return false;
+  const expected = (one.count * other.unanswered) / other.count;
+  return one.unanswered >= Math.max(NOTABLE_RATIO * expected, expected + FEW_WRITES_MIN);
 }
 
 /** True if the outages would understate what the clients saw. Summary then also gives their wait first. */
-function hasLongWait({ waitMs, outages: { sum } }: ClientResult): boolean {
-  return waitMs !== null && sum.certainty === 'exact' && isWaitMuchLonger(waitMs * 1e6, sum.ns);
+function hasLongWait({ wait, outages: { sum } }: ClientResult): boolean {
+  return wait !== null && sum.certainty === 'exact' && isWaitMuchLonger(wait.waitedNs, sum.ns);
 }
 
-function waitsLonger(oneMs: number | null, otherMs: number | null): boolean {
-  if (oneMs === null || otherMs === null) return false;
+function waitsLonger(one: ClientWait | null, other: ClientWait | null): boolean {
+  if (one === null || other === null || other.isOpen) return false;
+  const [oneMs, otherMs] = [one.waitedNs / 1e6, other.waitedNs / 1e6];
   return oneMs >= NOTABLE_RATIO * otherMs && !isWaitLikeOutage(oneMs, otherMs);
 }
 

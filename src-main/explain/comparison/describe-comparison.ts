@@ -2,7 +2,7 @@
 import { formatDuration, uncapitalize } from '../../api/index.ts';
 import { NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
 import { spellCount } from '../../text/words.ts';
-import type { Latency } from '../../trace/model/load/latency-sample.ts';
+import type { Latency } from '../../trace/model/load/latency.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { describeHarm } from '../findings/describe-harm.ts';
 import { formatKnownTime } from '../summary/leaderless-time.ts';
@@ -10,6 +10,9 @@ import { capitalize, formatCount, formatList, pluralize } from '../wording/forma
 import type { ClientComparison, ClientResult } from './compare-clients.ts';
 import type { ComparedRunResults } from './load-compared-run.ts';
 import type { OutageTime } from './measure-outages.ts';
+import { formatWait } from '../wording/client-wait.ts';
+import { formatMeasuredTime } from '../../text/measured-time.ts';
+import { toMeasuredTime } from '../../trace/model/load/client-meter.ts';
 
 type Side = ClientResult & { readonly name: 'A' | 'B' };
 type Sides = readonly [Side, Side];
@@ -43,7 +46,7 @@ function describeDifference(kind: ClientComparison['kind'], sides: Sides): strin
     case 'outage-sum':
       return `outages added up to ${inEach(sides, ({ outages }) => formatTime(outages.sum))}`;
     case 'unacknowledged':
-      return `clients got no acknowledgement for ${inEach(sides, ({ writes }) => `${formatCount(writes?.unacknowledged ?? 0)} of ${pluralize(writes?.sent ?? 0, 'write')}`)}`;
+      return `clients got no acknowledgement for ${inEach(sides, ({ writes }) => `${formatCount(writes?.unanswered ?? 0)} of ${pluralize(writes?.count ?? 0, 'write')}`)}`;
     case 'long-wait':
       return withOutages(describeWaits(sides));
     case 'wait':
@@ -144,7 +147,7 @@ function formatTime(time: OutageTime): string {
 }
 
 function describeWaits(sides: Sides): string {
-  return `clients waited up to ${inEach(sides, ({ waitMs }) => formatDuration((waitMs ?? 0) * 1e6))}`;
+  return `the longest wait was ${inEach(sides, ({ wait }) => formatWait(wait ?? { waitedNs: 0, isOpen: false }))}`;
 }
 
 function describeMedians(sides: Sides): string {
@@ -157,17 +160,17 @@ function formatLatency(latency: Latency | null | undefined): string {
 }
 
 function hasNoWrites(sides: Sides): boolean {
-  return sides.every(({ writes }) => writes?.sent === 0);
+  return sides.every(({ writes }) => writes?.count === 0);
 }
 
 function describeWriteCounts(sides: Sides): string {
   if (sides.every(({ writes }) => writes === null)) return 'neither run has a full record of its writes';
-  const hasUnacknowledged = sides.some(({ writes }) => writes?.unacknowledged);
+  const hasUnanswered = sides.some(({ writes }) => writes?.unanswered);
   return inEach(sides, ({ writes }) => {
     if (writes === null) return 'an unknown number of writes';
-    if (writes.sent === 0) return 'no writes';
-    const sent = pluralize(writes.sent, 'write');
-    return hasUnacknowledged ? `${formatCount(writes.acknowledged)} of ${sent} acknowledged` : sent;
+    if (writes.count === 0) return 'no writes';
+    const sent = pluralize(writes.count, 'write');
+    return hasUnanswered ? `${formatCount(writes.acknowledged)} of ${sent} acknowledged` : sent;
   });
 }
 
@@ -192,6 +195,9 @@ export function listComparisonNotes(a: ComparedRunResults, b: ComparedRunResults
       ),
     ...(ranges.length > 0 ? [`These results cover only ${formatList(ranges)}.`] : []),
     ...(setup.length > 0 ? [`Setting up the leader took ${formatList(setup)}, which is not counted.`] : []),
+    ...runs.map(
+      ({ name, clients }) => `Measured in ${name}: ${formatMeasuredTime(toMeasuredTime(clients))}.`,
+    ),
     'Single runs also differ by chance.',
   ];
 }

@@ -1,4 +1,4 @@
-/** Finds the time that a run spent on making a chosen node the leader. That time is no result of the run. */
+/** Finds the time that a run with clients spent on placing its leader before a fault. It is no result of the run. */
 import type { Outage, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { hasGeneratedScenario } from '../../trace/wording/generated-scenario.ts';
@@ -45,7 +45,7 @@ export async function findSetupTimes(
     const election = elections.find(({ electedNs }) => electedNs >= fromNs);
     if (election === undefined || election.leader !== node) return [];
     if (fromNs >= Math.min(nextNs, atNs + WINDOW_NS.handover)) return [];
-    const isFirstStep = at === 0 && atNs <= readyNs + slackNs;
+    const isFirstStep = at === 0 && atNs <= readyNs + slackNs && faults.length > 0;
     const preparesFault = isGenerated && nextNs <= election.electedNs + slackNs;
     if (!isFirstStep && !preparesFault) return [];
     const faultNs = faults.find((fault) => fault.fromNs >= atNs)?.fromNs ?? Infinity;
@@ -70,16 +70,4 @@ async function loadEvents(
 function toCommand(event: TraceEvent): Command[] {
   if (event.kind !== 'operator' || event.source !== 'lab' || event.refused !== undefined) return [];
   return [{ ...event.command, atNs: event.atNs }];
-}
-
-/** Removes the setup from outages or leaderless periods. A time of the setup always begins with an outage. */
-export function omitSetup<Row extends Pick<Outage, 'fromNs' | 'toNs'>>(
-  rows: readonly Row[],
-  setup: readonly TimeInterval[],
-): Row[] {
-  return rows.flatMap((row) => {
-    const time = setup.find(({ fromNs, toNs }) => fromNs <= row.fromNs && row.fromNs < toNs);
-    if (time === undefined) return [row];
-    return row.toNs !== null && row.toNs <= time.toNs ? [] : [{ ...row, fromNs: time.toNs }];
-  });
 }

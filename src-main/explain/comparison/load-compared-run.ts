@@ -13,25 +13,19 @@ import type {
   FindingRow,
   LeaderlessPeriodRow,
   OutageRow,
-  RunHighlights,
   RunMetrics,
+  TraceClientMeasures,
   TraceInfo,
   TraceQueryFunction,
-  WriteLatency,
 } from '../../api/index.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import type { OperationMeasures } from '../../trace/model/load/client-meter.ts';
+import { cutToWindow, isOfSetup, omitSetup } from '../../trace/model/load/measured-window.ts';
+import { addInterval, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { loadRunRows } from '../summary/load-run-rows.ts';
-import { findSetupTimes, omitSetup } from './find-setup.ts';
+import { findSetupTimes } from './find-setup.ts';
 
-export interface ComparedWrites extends Pick<WriteLatency, 'p50' | 'p99'> {
-  readonly sent: number;
-  readonly acknowledged: number;
-  /** The writes that failed, or whose outcome is unknown. Those in flight are in neither count. */
-  readonly unacknowledged: number;
-}
-
-/** The rows and numbers of a run. Its outages, elections and wait leave out `setup`. */
+/** The rows and numbers of a run. Its outages and elections leave out `setup`, and its outages lie in the measured time. */
 export interface ComparedRunResults {
   readonly info: TraceInfo;
   /** The times in which the run made a chosen node the leader. */
@@ -41,9 +35,9 @@ export interface ComparedRunResults {
   readonly outages: readonly OutageRow[];
   readonly faults: readonly FaultRow[];
   readonly figures: RunMetrics;
-  readonly unanswered: RunHighlights['unanswered'];
-  /** Null unless the trace has all operations of the clients. */
-  readonly writes: ComparedWrites | null;
+  readonly clients: TraceClientMeasures;
+  /** The writes of `clients`. Null unless the trace has all operations, and without percentiles unless it has their times. */
+  readonly writes: OperationMeasures | null;
   /** The findings that are stored in the trace. */
   readonly findings: readonly FindingRow[];
   /** The ballot counts. Only present for basic Paxos. */
@@ -60,16 +54,13 @@ export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows):
     ...periods.map(({ fromNs, toNs }) => ({ kind: 'leaderless' as const, fromNs, toNs })),
     ...stalls,
   ];
-  const setup = await findSetupTimes(ask, run, joinOutages(rows, getMeasuredEndNs(info)));
-  const outages = omitSetup(rows, setup);
-  const elections = run.elections.filter(
-    ({ electedNs, previousLeader }) =>
-      previousLeader === null || !setup.some(({ fromNs, toNs }) => fromNs <= electedNs && electedNs <= toNs),
-  );
-  const [figures, unanswered, writes, { findings }, totals, snapshotsInstalled] = await Promise.all([
+  const clients = await ask('clientMeasures', {});
+  const placements = await findSetupTimes(ask, run, joinOutages(rows, getMeasuredEndNs(info)));
+  const setup = [...clients.window.setup, ...placements].reduce<TimeInterval[]>(addInterval, []);
+  const window = { ...clients.window, setup };
+  const elections = run.elections.filter((row) => row.previousLeader === null || !isOfSetup(row, setup));
+  const [figures, { findings }, totals, snapshotsInstalled] = await Promise.all([
     ask('figures', {}),
-    loadLongestWait(ask, setup, outages),
-    loadWrites(ask, info),
     ask('findings', {}),
     isLeaderlessProtocol(info.protocol) ? ask('totals', {}) : null,
     countInstalledSnapshots(ask, info),
@@ -79,54 +70,21 @@ export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows):
     setup,
     elections,
     leaderless: omitSetup(periods, setup),
-    outages,
+    outages: window.opening === 'kept' ? omitSetup(rows, setup) : cutToWindow(rows, window),
     faults,
     figures,
-    unanswered,
-    writes,
+    clients,
+    writes: selectWrites(clients, info),
     findings,
     ballots: totals?.ballots,
     snapshotsInstalled,
   };
 }
 
-type Wait = RunHighlights['unanswered'];
-
-/** Returns the longest wait of the clients, other than one that only the setup explains. */
-async function loadLongestWait(
-  ask: TraceQueryFunction,
-  setup: readonly TimeInterval[],
-  outages: readonly OutageRow[],
-): Promise<Wait> {
-  const overlaps = (one: TimeInterval, other: Pick<OutageRow, 'fromNs' | 'toNs'>): boolean =>
-    one.fromNs < (other.toNs ?? Infinity) && other.fromNs < one.toNs;
-  const lengthOf = (wait: Wait): number => wait?.waitedNs ?? 0;
-
-  async function skipSetup(wait: Wait, range: TimeInterval): Promise<Wait> {
-    if (wait === null || !overlaps(wait, range)) return null;
-    if (!setup.some((time) => overlaps(wait, time)) || outages.some((row) => overlaps(wait, row)))
-      return wait;
-    const before = await search({ fromNs: range.fromNs, toNs: wait.fromNs });
-    const after = await search({ fromNs: wait.toNs, toNs: range.toNs });
-    return lengthOf(before) > lengthOf(after) ? before : after;
-  }
-  async function search(range: TimeInterval): Promise<Wait> {
-    return range.fromNs < range.toNs ? skipSetup((await ask('clientImpact', range)).unanswered, range) : null;
-  }
-  return skipSetup((await ask('keyMoments', {})).unanswered, { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER });
-}
-
-async function loadWrites(ask: TraceQueryFunction, info: TraceInfo): Promise<ComparedWrites | null> {
+function selectWrites({ writes }: TraceClientMeasures, info: TraceInfo): OperationMeasures | null {
   if (getMeasureCertainty('operations', info.coverage) !== 'exact' || info.forgotten.length > 0) return null;
-  if (info.operations === 0) return { sent: 0, acknowledged: 0, unacknowledged: 0, p50: null, p99: null };
-  // Telling writes from reads takes a scan of all operations.
-  const { hasReads: writesOnly } = await ask('operationKinds', {});
-  const whole = { fromNs: 0, toNs: Math.ceil(info.durationNs) + 1, buckets: 1, writesOnly };
-  const { buckets } = await ask('operationBuckets', whole);
-  const { invoked = 0, acknowledged = 0, failed = 0, unknown = 0 } = buckets[0] ?? {};
   const isTimed = getMeasureCertainty('latency', info.coverage) === 'exact';
-  const { p50 = null, p99 = null } = isTimed ? (await ask('writeLatency', {})).whole : {};
-  return { sent: invoked, acknowledged, unacknowledged: failed + unknown, p50, p99 };
+  return isTimed ? writes : { ...writes, p50: null, p99: null, max: null };
 }
 
 /** Returns null unless the trace has every event of the lab's own nodes. */

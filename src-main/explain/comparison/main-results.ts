@@ -22,11 +22,11 @@ const RESULTS: Readonly<Record<string, string>> = {
   'new elections': 'New elections',
   [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
-  'longest time that clients waited': 'Longest time that clients waited',
+  'longest wait of a client': 'Longest wait',
   'snapshots installed': 'Snapshots installed',
   violations: 'Violations found',
 };
-const CLIENT_RESULTS = ['acknowledged', 'longest time that clients waited'];
+const CLIENT_RESULTS = ['acknowledged', 'longest wait of a client'];
 const SIMILAR_DURATION_RATIO = 1.25;
 /** More changed settings than this are only counted. */
 const SETTINGS_MAX = 4;
@@ -57,7 +57,7 @@ function isExplainedByOutages(row: MetricRow, longest: MetricRow): boolean {
   if (!longest.a && !longest.b) return row.name === 'longest outage';
   // Clients with a fixed rate catch up after an outage, so similar counts would suggest that it cost nothing.
   if (row.name === 'acknowledged') return !isNotable(row);
-  if (row.name !== 'longest time that clients waited') return false;
+  if (row.name !== 'longest wait of a client') return false;
   return (['a', 'b'] as const).every(
     (side) => row[side] === null || (longest[side] !== null && isWaitLikeOutage(row[side], longest[side])),
   );

@@ -19,7 +19,7 @@ import type {
 } from '../../api/index.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { listLeaderlessDurationsMs } from '../charts/distribution-metrics.ts';
-import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
+import type { Latency } from '../../trace/model/load/latency.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 import { formatCount } from '../wording/format.ts';
 import type { ComparedRunResults } from './load-compared-run.ts';
@@ -83,14 +83,11 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     toTimeRow(name, of(a), of(b));
   const [inA, inB] = [getVocabulary(a.info.protocol), getVocabulary(b.info.protocol)];
   const led = [inA, inB].filter(({ isLed }) => isLed);
-  const waited = `clients waited ${led.length === 2 ? 'at the failover' : 'after the last fault'}`;
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
   return [
     {
       title: 'Cost',
-      rows: COSTS.map(([name, of, unit]) =>
-        row(of === 'downtimeMs' ? waited : name, (run) => getCost(run, of), unit, COST_MEASURES[of]),
-      ),
+      rows: COSTS.map(([name, of, unit]) => row(name, (run) => getCost(run, of), unit, COST_MEASURES[of])),
     },
     {
       title: 'Run',
@@ -167,9 +164,20 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     ...electionGroups(a, b),
     {
       title: 'Operations',
+      rows: [...operationRows(a, b).map((one) => qualify('operations', one))],
+    },
+    {
+      title: 'Clients in the measured time',
       rows: [
-        ...operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
-        timeRow('longest time that clients waited', measureLongestWait),
+        row('measured time', ({ clients }) => getTotalDurationNs([clients.window]) / 1e9, 's', 'duration'),
+        ...(['write', 'read'] as const)
+          .filter((kind) => a.clients[`${kind}s`].count + b.clients[`${kind}s`].count > 0)
+          .flatMap((kind) => [
+            timeRow(`${kind} latency, median`, (run) => measureLatency(run, run.clients[`${kind}s`].p50)),
+            timeRow(`${kind} latency, p99`, (run) => measureLatency(run, run.clients[`${kind}s`].p99)),
+          ]),
+        timeRow('longest wait of a client', measureLongestWait),
+        row('writes per second', ({ clients }) => clients.throughput, 'mean', 'latency'),
       ],
     },
     { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
@@ -268,7 +276,7 @@ function measureMedianCampaign(
   return { ns: ms * 1e6, certainty: isExact ? 'exact' : recorded };
 }
 
-const FAILOVER_COSTS: readonly (keyof ConsensusCosts)[] = ['downtimeMs', 'changeMessages', 'changeBytes'];
+const FAILOVER_COSTS: readonly (keyof ConsensusCosts)[] = ['changeMessages', 'changeBytes'];
 
 /** If only the setup changed the leader, the query measures that change, which was no failover. */
 function getCost({ costs, setup, leaderless }: RunMetricsInput, name: keyof ConsensusCosts): number | null {
@@ -282,7 +290,6 @@ const COSTS: readonly (readonly [name: string, of: keyof ConsensusCosts, unit: M
   ['bytes per command', 'bytes', 'mean'],
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
-  ['clients waited', 'downtimeMs', 'ms'],
   ['election messages at the failover', 'changeMessages', 'count'],
   ['election bytes at the failover', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
@@ -330,7 +337,7 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
           measureMedianCampaign(runB, inB ? [inB] : []),
         ),
         row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
-        row('clients waited', ({ downtimeMs }) => downtimeMs, 'downtime'),
+        toTimeRow('longest wait', measureFailoverWait(runA, inA), measureFailoverWait(runB, inB)),
       ],
     };
   });
@@ -344,26 +351,35 @@ const OUTCOMES: [OperationMetrics['outcome'], string][] = [
 ];
 
 function operationRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
-  return OUTCOMES.flatMap(([outcome, name]): MetricRow[] => {
-    const of = (run: RunMetricsInput): OperationMetrics | undefined =>
-      run.figures.operations.find((row) => row.outcome === outcome);
-    const [inA, inB] = [of(a), of(b)];
-    const counted: MetricRow = { name, a: inA?.count ?? 0, b: inB?.count ?? 0, unit: 'count' };
-    if (outcome === 'open' || (counted.a === 0 && counted.b === 0)) return [counted];
-    return [
-      counted,
-      { name: `${name}, p50`, a: inA?.p50Ms ?? null, b: inB?.p50Ms ?? null, unit: 'ms' },
-      { name: `${name}, p99`, a: inA?.p99Ms ?? null, b: inB?.p99Ms ?? null, unit: 'ms' },
-    ];
-  });
+  const count = ({ figures }: RunMetricsInput, outcome: OperationMetrics['outcome']): number =>
+    figures.operations.find((row) => row.outcome === outcome)?.count ?? 0;
+  return OUTCOMES.map(([outcome, name]) => ({
+    name,
+    a: count(a, outcome),
+    b: count(b, outcome),
+    unit: 'count',
+  }));
 }
 
-/** A wait that no answer ended before the end of the run is a lower bound. */
-function measureLongestWait({ info, unanswered }: RunMetricsInput): OutageTime | null {
-  const ms = getLongestDowntimeMs(info, unanswered);
-  if (ms === 'unknown') return { ns: 0, certainty: ms };
-  if (ms === null || unanswered === null) return null;
-  return { ns: unanswered.waitedNs, certainty: unanswered.isOpen ? 'at-least' : 'exact' };
+function measureLatency({ info }: RunMetricsInput, latency: Latency | null): OutageTime | null {
+  const certainty = getMeasureCertainty('latency', info.coverage);
+  if (certainty === 'unknown') return { ns: 0, certainty };
+  return latency && { ns: latency.ns, certainty: latency.isLowerBound ? 'at-least' : certainty };
+}
+
+function measureLongestWait(run: RunMetricsInput): OutageTime | null {
+  const wait = run.clients.longestWait;
+  return measureLatency(run, wait && { ns: wait.waitedNs, isLowerBound: wait.isOpen });
+}
+
+function measureFailoverWait(
+  { info }: RunMetricsInput,
+  election: ElectionRow | undefined,
+): OutageTime | null {
+  const { downtimeMs: ms = null, isDowntimeOpen } = election ?? {};
+  const certainty = getMeasureCertainty('downtime', info.coverage, ms);
+  if (ms === null) return certainty === 'unknown' ? { ns: 0, certainty } : null;
+  return { ns: ms * 1e6, certainty: certainty === 'exact' && isDowntimeOpen ? 'at-least' : certainty };
 }
 
 function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {

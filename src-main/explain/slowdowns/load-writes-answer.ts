@@ -14,7 +14,7 @@ import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
 import { describeQuietFaults } from '../story/other-faults.ts';
 import { isSevere, sortLargestFirst } from './describe-slowdowns.ts';
-import { describeAllWrites, describeSinceLastFault, hasMaterialQueue } from './describe-write-latency.ts';
+import { describeAllWrites, hasMaterialQueue } from './describe-write-latency.ts';
 
 export interface WritesAnswer {
   readonly headline: string;
@@ -48,18 +48,14 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     return { ...NO_LATENCY, headline: title, sentence, fates };
   }
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
-  const latency = await ask('writeLatency', {});
-  const { whole, backlog } = latency;
-  const { title, text } = largest ?? describeAllWrites(whole);
-  const shownNs = largest
-    ? (largest.tail ? largest.beforeMs : (largest.duringMs ?? 0)) * 1e6
-    : (whole.p50?.ns ?? 0);
+  const { writes, typicalWrite } = await ask('clientMeasures', {});
+  const { backlog } = await ask('backlog', {});
+  const { title, text } = largest ?? describeAllWrites(writes);
   const load = backlog && describeBacklog(backlog, run.info.simulated !== undefined);
   const overload = backlog && isOverload(backlog) ? formatOverloadTitle(backlog) : undefined;
   const isOverloadMain = overload !== undefined && !slowdowns.some(isSevere);
   const sentences = [
     ...(isOverloadMain ? [load, `${title}.`, text] : [text, overload && `${overload}.`, load]),
-    describeSinceLastFault(latency, shownNs, largest === undefined),
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
     describeOutageTime(run, incidents),
     // A longer list would push the chart off the screen. Summary has it.
@@ -74,7 +70,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       const share = tail?.share ?? (faults.length > 1 ? (durationMs * 1e6) / (toNs - fromNs) : 1);
       return share < 0.99 ? { fromNs, quantile: 1 - share / 2 } : [];
     }),
-    typicalWrite: (largest === undefined && hasMaterialQueue(whole.p50) && whole.p50?.operation?.id) || null,
+    typicalWrite: largest === undefined && hasMaterialQueue(writes.p50) ? typicalWrite : null,
   };
 }
 

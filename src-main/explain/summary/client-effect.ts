@@ -1,11 +1,11 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getMeasuredEndNs, getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { ClientImpact, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { ClientImpact, LongestWait, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import { formatWait, isWaitLikeOutage } from '../wording/client-wait.ts';
+import { formatLongestWait, isWaitLikeOutage } from '../wording/client-wait.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';
 import { listOutagesDuring } from './leaderless-time.ts';
@@ -20,12 +20,12 @@ const CLIENT_TIMEOUT = /^no reply from \S+ within/;
  */
 export async function explainLongWait(
   ask: TraceQueryFunction,
-  { unanswered }: ClientImpact,
+  { longestWait }: ClientImpact,
   recoveredNs: number,
   { coverage }: TraceInfo,
 ): Promise<string> {
-  if (unanswered === null || !hasClientTimes(coverage) || unanswered.fromNs > recoveredNs) return '';
-  const extraNs = unanswered.toNs - recoveredNs;
+  if (longestWait === null || !hasClientTimes(coverage) || longestWait.fromNs > recoveredNs) return '';
+  const extraNs = longestWait.toNs - recoveredNs;
   if (extraNs < WINDOW_NS.clientDowntime) return '';
   const range = { fromNs: recoveredNs, toNs: recoveredNs + 1 };
   const { operations } = await ask('operations', { ...range, limit: OPERATIONS_MAX, allOrNone: true });
@@ -37,12 +37,12 @@ export async function explainLongWait(
 }
 
 /** For an incident that is no outage, says how much of the clients' longest wait was during an outage. */
-export function explainWaitByOutage({ unanswered }: ClientImpact, { periods, stalls }: RunRows): string {
-  if (unanswered === null) return '';
+export function explainWaitByOutage({ longestWait }: ClientImpact, { periods, stalls }: RunRows): string {
+  if (longestWait === null) return '';
   const overlaps = [...periods, ...stalls]
     .map(({ fromNs, toNs }) => ({
-      fromNs: Math.max(fromNs, unanswered.fromNs),
-      toNs: Math.min(toNs ?? Infinity, unanswered.toNs),
+      fromNs: Math.max(fromNs, longestWait.fromNs),
+      toNs: Math.min(toNs ?? Infinity, longestWait.toNs),
     }))
     .filter(({ fromNs, toNs }) => fromNs < toNs);
   if (overlaps.length === 0) return '';
@@ -50,17 +50,14 @@ export function explainWaitByOutage({ unanswered }: ClientImpact, { periods, sta
 }
 
 /** True if the wait only repeats the length of the outages during it. Server logs give no exact length to repeat. */
-export function repeatsOutage(wait: ClientImpact['unanswered'], run: RunRows): boolean {
+export function repeatsOutage(wait: LongestWait | null, run: RunRows): boolean {
   if (wait === null || !showsStalls(run.info.coverage)) return false;
   const outageNs = sumDurationsNs(listOutagesDuring(wait, run), getMeasuredEndNs(run.info));
   return outageNs > 0 && isWaitLikeOutage(wait.waitedNs / 1e6, outageNs / 1e6);
 }
 
 /** Returns null for a wait that is only the usual latency during a slowdown. It would read as one short pause. */
-export function omitSlowWrite(
-  wait: ClientImpact['unanswered'],
-  slowdowns: readonly Slowdown[],
-): ClientImpact['unanswered'] {
+export function omitSlowWrite(wait: LongestWait | null, slowdowns: readonly Slowdown[]): LongestWait | null {
   const isUsual = ({ fromNs, toNs, duringMs, tail }: Slowdown): boolean =>
     wait !== null &&
     wait.fromNs < toNs &&
@@ -69,8 +66,8 @@ export function omitSlowWrite(
   return slowdowns.some(isUsual) ? null : wait;
 }
 
-export function getWaitNs({ unanswered }: ClientImpact): number {
-  return unanswered?.waitedNs ?? 0;
+export function getWaitNs({ longestWait }: ClientImpact): number {
+  return longestWait?.waitedNs ?? 0;
 }
 
 /** @param isLengthShown True if the incident already shows about the same time as the length of its outage. */
@@ -83,12 +80,12 @@ export function describeClientImpact(
   const { ok, fail, unknown, open } = impact;
   const total = ok + fail + unknown + open;
   if (total === 0) return 'No client operation was in flight.';
-  const { unanswered } = impact;
+  const { longestWait } = impact;
   let wait = '';
-  if (unanswered && hasClientTimes(coverage) && unanswered.waitedNs >= WINDOW_NS.clientDowntime)
+  if (longestWait && hasClientTimes(coverage) && longestWait.waitedNs >= WINDOW_NS.clientDowntime)
     wait = isLengthShown
       ? 'Clients waited during the outage. '
-      : `Clients waited ${formatWait(unanswered)} without an answer. ${whyLong}`;
+      : `Clients waited ${formatLongestWait(longestWait)}. ${whyLong}`;
   if (ok === total)
     return `${wait}${total === 1 ? 'The one operation' : total === 2 ? 'Both operations' : `All ${formatCount(total)} operations`} in flight during the incident succeeded${wait ? ' in the end' : ''}.`;
   const outcomes = [

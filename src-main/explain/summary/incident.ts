@@ -175,10 +175,10 @@ async function loadClientEffect(
     isAboutLeader(incident) && toNs !== null ? await explainLongWait(ask, impact, toNs, info) : '';
   return {
     effect: describeClientImpact(
-      isOutage(incident) ? impact : { ...impact, unanswered: omitSlowWrite(impact.unanswered, slowdowns) },
+      isOutage(incident) ? impact : { ...impact, longestWait: omitSlowWrite(impact.longestWait, slowdowns) },
       isOutage(incident) ? timeouts : explainWaitByOutage(impact, run),
       info,
-      isOutage(incident) && repeatsOutage(impact.unanswered, run),
+      isOutage(incident) && repeatsOutage(impact.longestWait, run),
     ),
     clients: {
       acknowledged: impact.ok,

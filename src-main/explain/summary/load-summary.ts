@@ -10,6 +10,7 @@ import {
   formatSystem,
   getNamedSystem,
   getProtocolName,
+  hasClientTimes,
   hasServerClocks,
   isLoggingSystemUnknown,
   isClientHistory,
@@ -18,18 +19,18 @@ import {
 } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
 import { countRecordedViolations, formatViolationCount } from '../findings/describe-findings.ts';
 import type {
-  ClientImpact,
   Incident,
   IncidentSummary,
+  LongestWait,
   RunVerdict,
+  TraceClientMeasures,
   TraceCheckResult,
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
-import { formatWait } from '../wording/client-wait.ts';
+import { describeMeasures } from '../wording/describe-measures.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
 import { formatList, pluralize } from '../wording/format.ts';
@@ -43,7 +44,7 @@ import { describeQuietFaults } from '../story/other-faults.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { isOutage } from './describe-claims.ts';
 import { claimLastLeader } from './claims.ts';
-import { omitSlowWrite, repeatsOutage } from './client-effect.ts';
+import { omitSlowWrite } from './client-effect.ts';
 import { formatTotalTime } from './leaderless-time.ts';
 import { loadLongWait } from './opening/long-waits.ts';
 import { diagnoseLongestOutage } from './opening/longest-outage.ts';
@@ -131,7 +132,7 @@ export async function summarizeIncidents(
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
-  const { longestWait, backlog } = await loadClientWaits(parts, info, slowdowns);
+  const { measures, longestWait, backlog } = await loadClientWaits(parts, info, slowdowns);
   const result = {
     slowdowns,
     ...run,
@@ -169,7 +170,7 @@ export async function summarizeIncidents(
   const story = buildStory({ run, incidents, slowdowns, dataLoss, isViolated: findings.length > 0 });
   const facts = await loadFacts(parts, result);
   const clients = await parts.load('the totals of the clients', (ask) =>
-    describeClients(ask, info, repeatsOutage(longestWait, run) ? null : longestWait),
+    describeClients(ask, info, measures),
   );
   const failures = [...(fates.failure === undefined ? [] : [fates.failure]), ...parts.failures];
   const summary: IncidentSummary = {
@@ -210,14 +211,22 @@ async function loadClientWaits(
   parts: OptionalParts,
   info: TraceInfo,
   slowdowns: RunResult['slowdowns'],
-): Promise<{ longestWait: ClientImpact['unanswered']; backlog: RunResult['backlog'] }> {
-  const moments = info.operations > 0 ? await parts.load(WAITS, (ask) => ask('keyMoments', {})) : undefined;
+): Promise<{
+  measures: TraceClientMeasures | undefined;
+  longestWait: LongestWait | null;
+  backlog: RunResult['backlog'];
+}> {
+  const isTimed = info.operations > 0 && hasClientTimes(info.coverage);
+  const measures = isTimed ? await parts.load(WAITS, (ask) => ask('clientMeasures', {})) : undefined;
   const hasLoad = info.operations > 0 || info.groups;
   const load = hasLoad
     ? await parts.load('whether the load was sustained', (ask) => ask('backlog', {}))
     : undefined;
   return {
-    longestWait: moments ? omitSlowWrite(moments.unanswered, slowdowns) : null,
+    measures,
+    // The sentences about a load that was not sustained already explain that wait.
+    longestWait:
+      load?.backlog?.trend === 'saturated' ? null : omitSlowWrite(measures?.longestWait ?? null, slowdowns),
     backlog: load?.backlog ?? null,
   };
 }
@@ -334,18 +343,14 @@ function describeIncidents(result: RunResult): string[] {
 async function describeClients(
   ask: TraceQueryFunction,
   info: TraceInfo,
-  unanswered: ClientImpact['unanswered'],
+  measures: TraceClientMeasures | undefined,
 ): Promise<string[]> {
   if (info.coverage.clients === 'none')
     return ['This run does not record clients, so the effect on them is unknown.'];
   const { operations } = await ask('totals', {});
   if (operations.invoked === 0) return [];
   const mismatches = operations.failed > 0 ? await loadCasMismatches(ask, info) : undefined;
-  const wait =
-    unanswered && unanswered.waitedNs >= WINDOW_NS.clientDowntime
-      ? `, and the longest wait without an answer was ${formatWait(unanswered)}`
-      : '';
-  return [`${describeSuccesses(operations, mismatches)}${wait}.`];
+  return [`${describeSuccesses(operations, mismatches)}.`, ...(measures ? describeMeasures(measures) : [])];
 }
 
 function describeFindings(

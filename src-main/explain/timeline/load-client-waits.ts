@@ -1,6 +1,6 @@
 /** Loads the times in which clients waited without an answer, for the Timeline's clients row. */
 import { getLeaderlessTimeMs } from '../../api/index.ts';
-import type { ClientImpact, ElectionRow, OperationBucket, TraceQueryFunction } from '../../api/index.ts';
+import type { ElectionRow, LongestWait, OperationBucket, TraceQueryFunction } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
 import { formatWait, isWaitLikeOutage } from '../wording/client-wait.ts';
@@ -25,7 +25,7 @@ export async function loadClientWaits(
     .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs))
     .slice(0, WAITS_MAX);
   const impacts = await Promise.all(silences.map((silence) => query('clientImpact', silence)));
-  return impacts.flatMap(({ unanswered }) => (unanswered ? labelWait(unanswered, elections) : []));
+  return impacts.flatMap(({ longestWait }) => (longestWait ? labelWait(longestWait, elections) : []));
 }
 
 /** Returns the runs of consecutive buckets in which no operation was acknowledged. */
@@ -40,10 +40,7 @@ function listSilences(buckets: readonly OperationBucket[]): TimeInterval[] {
 }
 
 /** The label has no length if it would repeat that of the failover. */
-function labelWait(
-  wait: NonNullable<ClientImpact['unanswered']>,
-  elections: readonly ElectionRow[],
-): ClientWait[] {
+function labelWait(wait: LongestWait, elections: readonly ElectionRow[]): ClientWait[] {
   const { fromNs, toNs, waitedNs } = wait;
   const election = elections.findLast((row) => row.startedNs < toNs && getElectionEndNs(row) > fromNs);
   if (election === undefined && waitedNs < WAIT_NS_MIN) return [];

@@ -1,6 +1,9 @@
 /** Formats the time that clients waited, and decides when a first screen shows it beside the length of an outage. */
-import { formatDuration, type ClientImpact } from '../../api/index.ts';
+import { formatDuration } from '../../api/index.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import type { ClientWait } from '../../trace/model/load/client-waits.ts';
+
+type Wait = Pick<ClientWait, 'waitedNs' | 'isOpen'>;
 
 /** Clients need a retry or two to find a new leader, so a smaller difference is normal. */
 const DIFFERENCE_MS_MIN = 250;
@@ -16,10 +19,12 @@ export function isWaitMuchLonger(waitNs: number, outageNs: number): boolean {
   return waitNs - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs * DIFFERENCE_SHARE_MIN);
 }
 
-/** Returns `2.02 s`, or `at least 2.02 s` if the clients were still waiting at the last step. */
-export function formatWait({
-  waitedNs,
-  isOpen,
-}: Pick<NonNullable<ClientImpact['unanswered']>, 'waitedNs' | 'isOpen'>): string {
+/** Returns `2.02 s`, or `at least 2.02 s` if a wait has not ended. */
+export function formatWait({ waitedNs, isOpen }: Wait): string {
   return isOpen ? `at least ${formatDuration(waitedNs, 'down')}` : formatDuration(waitedNs);
+}
+
+/** Like `formatWait`, for a sentence about all clients: `up to 2.02 s`. */
+export function formatLongestWait(wait: Wait): string {
+  return wait.isOpen ? formatWait(wait) : `up to ${formatWait(wait)}`;
 }

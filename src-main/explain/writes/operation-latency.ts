@@ -1,5 +1,5 @@
 import { formatDuration, type OperationRow } from '../../api/index.ts';
-import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency.ts';
 
 /**
  * Formats the time from when an operation was due until it ended, such as `56 ms` or

@@ -88,7 +88,7 @@ function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Co
     formatCampaign(row.campaignMs, row, coverage),
     formatTimeToFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
     msText('leaderless', coverage, getLeaderlessTimeMs(row)),
-    msText('downtime', coverage, row.downtimeMs),
+    `${row.isDowntimeOpen ? '≥ ' : ''}${msText('downtime', coverage, row.downtimeMs)}`,
     formatMeasure('splitVotes', coverage, row.splitVotes, formatCount),
   ];
 }

@@ -106,7 +106,7 @@ const shape = {
    */
   writesStop: intervalSchema({ after: durationSchema.optional() }).optional(),
   writesGoOn: intervalSchema({ atLeast: count.optional() }).optional(),
-  /** Bounds on percentiles of the latency of all writes, or of those that started during a fault. */
+  /** Bounds on percentiles of the latency of the writes in the measured time, or during a fault. */
   writeLatency: z
     .strictObject({ p50: latencyBounds, p99: latencyBounds, max: latencyBounds, during: during.optional() })
     .refine(({ p50, p99, max }) => (p50 ?? p99 ?? max) !== undefined, { error: 'specify p50, p99 or max' })
@@ -132,7 +132,7 @@ const shape = {
     .transform((given) => (Array.isArray(given) ? given : given === 'any' ? [...FINDINGS] : [given]))
     .optional(),
   noFinding: only(true).optional(),
-  /** At least this number of operations succeeded, or at least this percentage of them. */
+  /** At least this number of operations succeeded in the run, or this percentage of those due in the measured time. */
   acknowledged: z
     .union([count, z.string().regex(/^(?:100|\d{1,2}(?:\.\d+)?)%$/)], {
       error: 'expected a number of operations such as 10, or a percentage such as 90%',

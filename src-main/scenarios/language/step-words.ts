@@ -20,6 +20,7 @@ const STEPS: readonly (readonly [example: string, ...words: string[]])[] = [
   ['campaign: follower', 'elect', 'start an election'],
   ['snapshot: all', 'take a snapshot', 'compact'],
   ['expect: [{ leader: any }]', 'assert', 'check'],
+  ['measure: start', 'start measuring', 'measurement'],
   ['end: run'],
 ];
 

@@ -145,6 +145,8 @@ const actions = {
    * progress and keep its leader.
    */
   stable: stableForm.optional(),
+  /** Opens or closes the time that is measured. By default, that is the time from the first fault to the last step. */
+  measure: z.enum(['start', 'stop'], 'expected start or stop').optional(),
   expect: z.array(expectationSchema).min(1).max(20).optional(),
   /** A caption to show when the run is played back. */
   say: z.string().trim().min(1).max(400).optional(),
@@ -298,6 +300,7 @@ const ACTIONS = [
   'wait',
   'nemesis',
   'stable',
+  'measure',
   'expect',
   'repeat',
   'parallel',

@@ -74,6 +74,7 @@ class StepValidator {
   /** The node aliases that `let` steps have defined so far. */
   readonly #bound = new Set<string>();
   readonly #faults = new Set<string>();
+  #measured: ScenarioStep['measure'];
 
   constructor(first: readonly NodeId[]) {
     this.#first = first.length;
@@ -101,7 +102,11 @@ class StepValidator {
   }
 
   #take(step: ScenarioStep, path: StepValidationError['path']): StepValidationError | undefined {
-    const flaw = this.#flawOfNames(step) ?? this.#flawOfRoles(step) ?? this.#change(step);
+    const flaw =
+      this.#flawOfMeasure(step, path) ??
+      this.#flawOfNames(step) ??
+      this.#flawOfRoles(step) ??
+      this.#change(step);
     if (flaw !== undefined) return { ...flaw, path: [...path, flaw.field] };
     for (const name of Object.keys(step.let ?? {})) this.#bound.add(name);
     // A caption may use the aliases that its own step defines.
@@ -113,6 +118,17 @@ class StepValidator {
     if (faultName !== undefined) this.#faults.add(faultName);
     if (step.expect !== undefined) return this.#flawOfHere(step.expect, [...path, 'expect']);
     return this.#takeBlocks(step, path);
+  }
+
+  #flawOfMeasure({ measure }: ScenarioStep, path: StepValidationError['path']): StepFlaw | undefined {
+    if (measure === undefined) return undefined;
+    const isRepeated = path.includes('repeat') || this.#measured === 'stop' || this.#measured === measure;
+    this.#measured = measure;
+    if (!isRepeated) return undefined;
+    return {
+      field: 'measure',
+      message: 'a run measures one time range; use at most one start and then one stop, outside any "repeat"',
+    };
   }
 
   #flawOfHere(

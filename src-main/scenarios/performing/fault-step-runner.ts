@@ -34,6 +34,8 @@ export class FaultStepRunner {
   readonly #random: () => number;
   /** The time at which each fault with a duration expires. */
   readonly #expiryMs = new Map<FaultId, number>();
+  /** A control row must run for as long as the rows with the fault. */
+  #zeroExpiryMs = 0;
 
   constructor(
     cluster: ControllableCluster,
@@ -62,8 +64,10 @@ export class FaultStepRunner {
     // A fault of size zero resolves its targets too, so all grid points of a sweep draw the same random numbers.
     const faults = await this.#resolve(draft, canStart);
     const injected = faults.filter((fault) => !isZeroFault(fault, forMs));
-    if (injected.length < faults.length || (faults.length === 0 && selectsNoFollowers(draft)))
+    if (injected.length < faults.length || (faults.length === 0 && selectsNoFollowers(draft))) {
       this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
+      this.#zeroExpiryMs = Math.max(this.#zeroExpiryMs, this.#live.clock.nowMs() + (forMs ?? 0));
+    }
     for (const fault of injected) {
       const { fault: id } = await ask(commandOf(fault, forMs));
       if (id === undefined) continue;
@@ -77,7 +81,13 @@ export class FaultStepRunner {
   /** The time until the last active fault with a duration expires, or 0 if there is none. */
   get remainingMs(): number {
     const nowMs = this.#live.clock.nowMs();
-    return Math.max(nowMs, ...this.#cluster.faults.map(({ id }) => this.#expiryMs.get(id) ?? nowMs)) - nowMs;
+    return (
+      Math.max(
+        nowMs,
+        this.#zeroExpiryMs,
+        ...this.#cluster.faults.map(({ id }) => this.#expiryMs.get(id) ?? nowMs),
+      ) - nowMs
+    );
   }
 
   /** Heals the named faults, or all faults if `names` includes `all`. */

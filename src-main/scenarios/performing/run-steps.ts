@@ -119,6 +119,10 @@ class StepSequencer {
   #hasEnded = false;
   /** The time at which the first step could start. */
   #begunMs = 0;
+  /** True if the last step began something that only the final pause can show, or if there has been no step. */
+  #isOpenEnded = true;
+  /** When the last step or timed fault ended, if the final pause after it is not measured. */
+  #stepsEndMs: number | undefined;
 
   constructor(play: StepRunConfig, cluster: ControllableCluster, live: ClusterObserver) {
     this.#play = play;
@@ -149,8 +153,9 @@ class StepSequencer {
       failure = error.message;
     }
     const isLeft = failure === null && leavesClusterRunning(scenario.steps);
-    // Record an `end` event, so that the shutdown that follows is excluded from all metrics.
-    if (!isLeft && this.#play.signal?.reason !== ABORT_REASON_REPLACED_BY_FORK) this.#record({ kind: 'end' });
+    const pauseMs = this.#nowMs - (this.#stepsEndMs ?? Infinity);
+    if (!isLeft && this.#play.signal?.reason !== ABORT_REASON_REPLACED_BY_FORK)
+      this.#record({ kind: 'end', ...(pauseMs > 0 && { pauseMs }) });
     const overMs = this.#recordedMs;
     // Evaluate the final expectations even if a step failed, since their results still give useful
     // information about the cluster.
@@ -226,6 +231,8 @@ class StepSequencer {
         const action = new StepAction(this.#live, this.#cluster);
         const isBlock = (step.repeat ?? step.parallel) !== undefined;
         if (isBlock && (!followsAction || isDelayed(step))) cursor.since = action.position;
+        const isInstant = (step.say ?? step.let ?? step.expect) !== undefined && !isDelayed(step);
+        if (!isInstant) this.#isOpenEnded = startsLastingEffect(step);
         if (await this.#step(step, place, cursor, action)) return true;
         if (acts && !isBlock) cursor.since = action.position;
         followsAction = acts;
@@ -272,7 +279,9 @@ class StepSequencer {
     if (step.when !== undefined)
       await this.#actor.waitForCondition(step.when, since, step.within ?? this.#actor.timeoutMs);
     if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
-    if (step.isImplied) await pause(this.#live.clock, this.#actor.finalPauseMs, signal);
+    if (!step.isImplied) return;
+    if (!this.#isOpenEnded) this.#stepsEndMs = this.#nowMs + this.#actor.faultsRemainingMs;
+    await pause(this.#live.clock, this.#actor.finalPauseMs, signal);
   }
 
   /** Picks a random delay in milliseconds. A fixed delay does not advance the random number generator. */
@@ -393,7 +402,7 @@ class StepSequencer {
     place: string,
     cursor: EventCursor,
   ): Promise<boolean> {
-    // Measures start at the last fault, so the control row of a sweep marks where its fault would have been.
+    // The control row of a sweep is measured from where its fault would have been.
     if (times === 0 && flattenSteps(steps).some((step) => getStepFault(step) !== undefined))
       this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
     const endsMs = this.#nowMs + forMs;
@@ -470,6 +479,11 @@ function describeFailure(error: unknown): string {
 
 function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
   return wait !== undefined || expect !== undefined || names !== undefined;
+}
+
+function startsLastingEffect(step: ScenarioStep): boolean {
+  if (getStepFault(step) !== undefined) return step.for === undefined;
+  return step.measure === 'start' || step.options !== undefined || (step.workload?.clients ?? 0) > 0;
 }
 
 function isDelayed({ at, when, after }: ScenarioStep): boolean {

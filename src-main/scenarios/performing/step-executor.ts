@@ -127,6 +127,11 @@ export class StepExecutor {
     return this.#faults.remainingMs + allowForElection(FINAL_PAUSE_MS, this.#cluster.options);
   }
 
+  /** The time until the last timed fault ends. */
+  get faultsRemainingMs(): number {
+    return this.#faults.remainingMs;
+  }
+
   /** The ids of all named faults, keyed by name. */
   get faults(): Readonly<Record<string, readonly FaultId[]>> {
     return this.#names.every;
@@ -239,6 +244,7 @@ export class StepExecutor {
     if (step.options !== undefined) return this.#setOptions(step.options, send);
     if (step.let !== undefined) return this.#targets.bind(step.let);
     if (step.say !== undefined) return this.#note({ kind: 'say', text: step.say });
+    if (step.measure !== undefined) return this.#note({ kind: 'measure', edge: step.measure });
     if (step.handOver !== undefined) return this.#note({ kind: 'hand-over', ...step.handOver });
     if (step.point !== undefined) return this.#note({ kind: 'point' });
     if (step.answer !== undefined) return this.#note({ kind: 'answer', ...step.answer });

@@ -1,4 +1,3 @@
-import type { WriteTimes } from '../../checks/disks/audit-messages.ts';
 import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
 import type { ProtocolSettings } from '../../checks/model/rule.ts';
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
@@ -13,10 +12,11 @@ import {
   type MessageId,
   type Nanoseconds,
 } from '../../trace/model/events.ts';
-import { isAnswer } from '../../trace/model/state/answers.ts';
 
 /** A write or a read, as its client saw it. */
-export interface ObservedCall extends WriteTimes {
+export interface ObservedCall {
+  /** When its client got a reply or gave up. */
+  readonly toNs: Nanoseconds;
   readonly id: OperationId;
   readonly isWrite: boolean;
   readonly outcome: 'ok' | 'fail' | 'unknown';
@@ -39,7 +39,7 @@ export class GroupObserver {
   readonly detector: AvailabilityTracker;
   readonly #undelivered = new Set<MessageId>();
   readonly #sleepers = new Set<NodeId>();
-  readonly #open = new Map<OperationId, { readonly fromNs: Nanoseconds; readonly call: string }>();
+  readonly #readsInFlight = new Set<OperationId>();
   readonly #onChange: (leaderBefore: NodeId | null) => void;
 
   /** @param onChange Called when `leader` or `isAsleep` has changed. */
@@ -69,7 +69,7 @@ export class GroupObserver {
         this.#undelivered.delete(payload.message);
         break;
       case 'invoke':
-        this.#open.set(payload.operation, { fromNs: head.atNs, call: payload.call });
+        if (payload.call === 'get') this.#readsInFlight.add(payload.operation);
         break;
       case 'complete':
         this.#complete(payload, head.atNs);
@@ -84,17 +84,7 @@ export class GroupObserver {
 
   #complete(result: Extract<EventPayload, { kind: 'complete' }>, toNs: Nanoseconds): void {
     const { operation: id, outcome, index = null } = result;
-    const { fromNs = toNs, call } = this.#open.get(id) ?? {};
-    this.#open.delete(id);
-    this.calls.push({
-      id,
-      isWrite: call !== 'get',
-      outcome,
-      index,
-      fromNs,
-      toNs,
-      isAnswered: isAnswer(result),
-    });
+    this.calls.push({ id, isWrite: !this.#readsInFlight.delete(id), outcome, index, toNs });
   }
 
   #followLeader(payload: EventPayload, head: EventHeader): void {

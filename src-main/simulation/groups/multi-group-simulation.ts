@@ -215,7 +215,8 @@ export class MultiGroupSimulation {
 
   /** Records the clients' backlog, which the trace of one group could not show otherwise. Call it after `end`. */
   recordBacklog(): void {
-    const backlog = findWorstBacklog(this.operationLog, 0, this.#endNs ?? this.timeline.nowNs);
+    const endNs = this.#endNs ?? this.timeline.nowNs;
+    const backlog = findWorstBacklog(this.operationLog, { fromNs: 0, toNs: endNs, endNs });
     if (backlog) this.record(createOperatorEvent({ kind: 'backlog', ...backlog }, 'scenario'));
   }
 

@@ -1,13 +1,16 @@
 /** The measures of a finished run with many groups. They describe the whole cluster. */
 import { computeGroupOutages } from '../../trace/model/group-outages.ts';
-import { getPercentileMs } from '../../trace/model/queries/latency.ts';
-import type { ObservedCall } from './group-observer.ts';
 import type { MultiGroupSimulation } from './multi-group-simulation.ts';
+import type { OperationMeasures, WindowMeasures } from '../../trace/model/load/client-meter.ts';
 
-/** Percentiles of the latency of acknowledged calls. */
-interface LatencyPercentiles {
+/** Percentiles of a latency in the measured window. */
+export interface LatencyPercentiles {
   p50: number;
   p99: number;
+  /** True if either is a lower bound, because operations got no answer. */
+  isLowerBound: boolean;
+  isMedianLowerBound: boolean;
+  isP99LowerBound: boolean;
 }
 
 export interface GroupMeasures {
@@ -29,19 +32,27 @@ export interface GroupMeasures {
   nodeHeartbeats: number;
   /** The number of disk syncs. One sync can contain the writes of many groups. */
   syncs: number;
-  /** The latency of acknowledged writes. Null if there were none. */
+  /** The latency of the writes in all ranges. Null if there were none. */
   writeLatencyMs: LatencyPercentiles | null;
   /** The same for reads. */
   readLatencyMs: LatencyPercentiles | null;
 }
 
-export function summarizeGroups(simulation: MultiGroupSimulation): GroupMeasures {
+/** Measures the clients of all groups together. */
+export function measureGroupClients(simulation: MultiGroupSimulation): WindowMeasures {
+  const overview = simulation.getOverview(0);
+  return simulation.operationLog.measure(computeGroupOutages(overview).outages, overview.endNs);
+}
+
+export function summarizeGroups(
+  simulation: MultiGroupSimulation,
+  { writes, reads }: WindowMeasures = measureGroupClients(simulation),
+): GroupMeasures {
   const { unavailableShareMax, lastRecoveryMs, affected, unrecovered, longest } = computeGroupOutages(
     simulation.getOverview(0),
   );
   const nodes = [...simulation.nodes.values()];
   const nodeHeartbeats = nodes.reduce((sum, node) => sum + node.heartbeatsSent, 0);
-  const calls = simulation.groups.flatMap(({ observer }) => observer.calls);
   return {
     count: simulation.groups.length,
     unavailableShareMax,
@@ -52,14 +63,19 @@ export function summarizeGroups(simulation: MultiGroupSimulation): GroupMeasures
     messages: simulation.groups.reduce((sum, { observer }) => sum + observer.sent, nodeHeartbeats),
     nodeHeartbeats,
     syncs: nodes.reduce((sum, node) => sum + node.syncs, 0),
-    writeLatencyMs: getPercentiles(calls.filter(({ isWrite }) => isWrite)),
-    readLatencyMs: getPercentiles(calls.filter(({ isWrite }) => !isWrite)),
+    writeLatencyMs: toLatencyPercentiles(writes),
+    readLatencyMs: toLatencyPercentiles(reads),
   };
 }
 
-function getPercentiles(calls: readonly ObservedCall[]): LatencyPercentiles | null {
-  const acknowledged = calls.filter(({ outcome }) => outcome === 'ok');
-  const latenciesNs = Float64Array.from(acknowledged, ({ fromNs, toNs }) => toNs - fromNs).sort();
-  const [p50, p99] = [getPercentileMs(latenciesNs, 0.5), getPercentileMs(latenciesNs, 0.99)];
-  return p50 === null || p99 === null ? null : { p50, p99 };
+export function toLatencyPercentiles({ p50, p99 }: OperationMeasures): LatencyPercentiles | null {
+  if (p50 === null || p99 === null) return null;
+  const isLowerBound = p50.isLowerBound || p99.isLowerBound;
+  return {
+    p50: p50.ns / 1e6,
+    p99: p99.ns / 1e6,
+    isLowerBound,
+    isMedianLowerBound: p50.isLowerBound,
+    isP99LowerBound: p99.isLowerBound,
+  };
 }

@@ -116,7 +116,7 @@ export function readElections(database: SqliteDatabase, limit: number, first = 0
       `SELECT number, term, leader, previous_leader AS previousLeader, lost_ns AS lostNs, started_ns AS startedNs,
         first_candidacy_ns AS firstCandidacyNs, elected_ns AS electedNs, first_commit_ns AS firstCommitNs,
         detection_ms AS detectionMs, campaign_ms AS campaignMs, first_commit_ms AS firstCommitMs,
-        downtime_ms AS downtimeMs, split_votes AS splitVotes, candidates, voters, event
+        NULL AS downtimeMs, split_votes AS splitVotes, candidates, voters, event
       FROM election WHERE number >= ? ORDER BY number LIMIT ?`,
     )
     .all(first, limit) as (Omit<ElectionRow, 'candidates' | 'voters'> & {

@@ -252,6 +252,8 @@ function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): 
       ];
     case 'zero-fault':
       return ['skip', 'a fault of size zero'];
+    case 'measure':
+      return [fields['edge'] === 'stop' ? 'stop' : 'start', 'the measurement'];
     case 'build-logs':
       return ['start', 'a history that builds the given logs'];
     case 'logs-built':

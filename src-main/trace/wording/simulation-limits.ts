@@ -73,7 +73,7 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
   },
   'quick-retries': {
     subject: 'clients that wait for one node',
-    text: "The lab's clients try another node as soon as a reply is overdue, so their patience is not a retry timeout. The pause after an operation that gave up does not count as waiting.",
+    text: "The lab's clients try another node as soon as a reply is overdue, so their patience is not a retry timeout.",
     checkedOn: null,
     isOfLab: true,
   },

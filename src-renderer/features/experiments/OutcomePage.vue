@@ -7,6 +7,7 @@ import {
   describeGridPoint,
   formatRealRunSize,
   renameLabels,
+  describeMeasuredTimes,
 } from '../../../src-main/api/index.ts';
 import DisclosureHeading from '../../components/DisclosureHeading.vue';
 import { usePanel } from '../../stores/panels.ts';
@@ -58,6 +59,7 @@ const remarks = computed(() =>
     .join(' '),
 );
 const limits = computed(() => store.outcome?.limits[store.measure]?.map(({ text }) => text).join(' '));
+const measured = computed(() => describeMeasuredTimes(store.points));
 const realRun = computed(() => store.outcome?.realRuns[store.measure]);
 const noise = computed(() => store.points.find((point) => point.noise?.warning)?.noise?.warning);
 const repeats = computed(() =>
@@ -106,6 +108,7 @@ async function showTrial(point: number, value?: number): Promise<void> {
       @choose="showTrial"
     />
     <p v-if="limits" class="mb-1 text-t2" data-testid="limits">{{ limits }}</p>
+    <p v-if="measured" class="mb-1 text-t2" data-testid="measured">{{ measured }}</p>
     <!-- Opening scrolls this section into view. It ends before the tables, so that the chart stays near its options. -->
     <section class="grid gap-2 py-1.5" aria-label="Chart options">
       <div class="flex flex-wrap items-center gap-x-3 gap-y-1">

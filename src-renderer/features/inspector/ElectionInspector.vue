@@ -95,6 +95,8 @@ const facts = computed(() => {
   const row = election.value;
   if (!row) return [];
   const { words, coverage } = run;
+  const covered = getMeasureCertainty('downtime', coverage);
+  const waitCertainty = covered === 'exact' && row.isDowntimeOpen ? 'at-least' : covered;
   return [
     { name: words.term, value: formatElectionTerm(row, words) },
     {
@@ -107,12 +109,12 @@ const facts = computed(() => {
     { name: 'elected', value: when.value(row.electedNs) },
     ...listPhases(row),
     {
-      name: 'clients waited',
+      name: 'longest wait',
       value: formatWithCertainty(
         row.downtimeMs === null
-          ? 'not measurable'
-          : formatMilliseconds(row.downtimeMs, getRounding(getMeasureCertainty('downtime', coverage))),
-        getMeasureCertainty('downtime', coverage),
+          ? 'no client waited'
+          : formatMilliseconds(row.downtimeMs, getRounding(waitCertainty)),
+        waitCertainty,
       ),
     },
   ];

@@ -26,12 +26,12 @@ const when = useTimestampFormatter();
 
 const { answer: highlights } = usePacedLoader(
   () => ({}),
-  () => run.query('keyMoments', {}),
+  () => run.query('clientMeasures', {}),
   { endNs: () => props.data.endNs, intervalMs: 0 },
 );
 const downtime = computed(() => {
   const name = 'longest time that clients waited';
-  const period = highlights.value?.unanswered ?? null;
+  const period = highlights.value?.longestWait ?? null;
   const ms = run.info && getLongestDowntimeMs(run.info, period);
   if (ms === 'unknown') return { name, value: ms };
   if (period === null || ms === null) return { name, value: highlights.value ? 'none' : '…' };

@@ -19,7 +19,7 @@ import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import { MEMBER_FAILURES } from '../../causes/member-failures.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
-import { formatWait } from '../../wording/client-wait.ts';
+import { formatLongestWait } from '../../wording/client-wait.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
 import { isOutage } from '../describe-claims.ts';
@@ -204,7 +204,7 @@ export function findLeadingWait({ longWait: wait, ...run }: RunResult): RunResul
 function putClientsFirst(outage: string, result: RunResult): string {
   const wait = findLeadingWait(result);
   if (wait === undefined) return outage;
-  return `Clients waited ${formatWait(wait)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
+  return `Clients waited ${formatLongestWait(wait)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
 }
 
 function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunResult): string {

@@ -117,11 +117,11 @@ async function describeLatency(
       ...listSlowdownCaveats(largest),
     ].join(' ');
   if (!hasClientTimes(run.info.coverage)) return '';
-  const { whole } = await ask('writeLatency', {});
-  const { title, text } = describeAllWrites(whole);
+  const { writes } = await ask('clientMeasures', {});
+  const { title, text } = describeAllWrites(writes);
   // The writes that were answered say nothing about a run that ends in an outage.
   const isTypical =
-    whole.count > FEW_WRITES_MAX && whole.p50?.isLowerBound === false && summary.recovered !== 'no';
+    writes.count > FEW_WRITES_MAX && writes.p50?.isLowerBound === false && summary.recovered !== 'no';
   return isTypical ? `${title}. ${text}` : '';
 }
 

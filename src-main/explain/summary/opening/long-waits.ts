@@ -1,15 +1,13 @@
 /** Finds the times in which clients waited for much longer than the cluster was unable to commit. */
 import { getFaultEffect, getVocabulary } from '../../../api/index.ts';
-import type { ClientImpact, FaultRow, Incident, Outage, TraceQueryFunction } from '../../../api/index.ts';
+import type { FaultRow, Incident, LongestWait, Outage, TraceQueryFunction } from '../../../api/index.ts';
 import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
 import { isWaitMuchLonger } from '../../wording/client-wait.ts';
 import { isActiveAt, type RunRows } from '../find-incidents.ts';
 import { listOutagesDuring } from '../leaderless-time.ts';
 import { findFaultyNode } from '../../causes/blame-fault.ts';
 
-type Wait = NonNullable<ClientImpact['unanswered']>;
-
-export interface LongWait extends Wait {
+export interface LongWait extends LongestWait {
   /** The outages during the wait, and their total length. */
   readonly outages: readonly Outage[];
   readonly outageNs: number;
@@ -22,7 +20,7 @@ const OPERATIONS_MAX = 8;
 /** Judges the longest wait around an outage that has ended, and then the longest wait of the run. */
 export async function loadLongWait(
   ask: TraceQueryFunction,
-  longest: Wait | null,
+  longest: LongestWait | null,
   incidents: readonly Incident[],
   run: RunRows,
 ): Promise<LongWait | undefined> {
@@ -42,15 +40,15 @@ export async function loadLongWait(
 
 async function listNotableWaits(
   ask: TraceQueryFunction,
-  longest: Wait | null,
+  longest: LongestWait | null,
   incidents: readonly Incident[],
-): Promise<Wait[]> {
+): Promise<LongestWait[]> {
   const getExcessMs = ({ clients, outage }: Incident): number =>
     (clients?.longestWaitMs ?? 0) - (outage?.ms ?? 0);
   const outages = incidents.filter(({ outage, clients }) => outage !== null && clients !== null);
   const [worst] = outages.sort((a, b) => getExcessMs(b) - getExcessMs(a));
   const around = worst?.toNs
-    ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).unanswered
+    ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).longestWait
     : null;
   // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
   const isLast = longest?.operation === null && worst !== undefined;
@@ -60,7 +58,7 @@ async function listNotableWaits(
 /** Returns a fault that blocked one node throughout the wait, if only that node received the operations that waited. */
 async function findCutOffFault(
   ask: TraceQueryFunction,
-  { fromNs, toNs }: Wait,
+  { fromNs, toNs }: LongestWait,
   { faults }: RunRows,
 ): Promise<FaultRow | undefined> {
   const { operations } = await ask('operations', {

@@ -19,7 +19,7 @@ import {
   listSlowdownCaveats,
   sortLargestFirst,
 } from '../../slowdowns/describe-slowdowns.ts';
-import { formatWait } from '../../wording/client-wait.ts';
+import { formatLongestWait } from '../../wording/client-wait.ts';
 import { capitalizeClause, describeInjection } from '../../wording/fault-phrases.ts';
 import { pluralize } from '../../wording/format.ts';
 import { endsWithStall, isOutage } from '../describe-claims.ts';
@@ -198,7 +198,7 @@ function describeLongWait(result: RunResult): string | undefined {
     findLeadingWait(result) !== undefined &&
     selectMainIncidents(result.incidents, result.info).some(isOutage);
   if (wait === undefined || isInHeadline) return undefined;
-  const waited = `clients waited ${formatWait(wait)}`;
+  const waited = `clients waited ${formatLongestWait(wait)}`;
   if (wait.outages.length > 0)
     return `${waited}, although ${wait.outages.length === 1 ? 'that outage lasted' : 'the outages in that time add up to'} only ${formatDuration(wait.outageNs)}`;
   const since = `${waited} from ${formatRunTime(info, wait.fromNs)}`;

@@ -46,13 +46,15 @@ export type RunAnnotation =
    * condition.
    */
   | { kind: 'wait'; until: string }
-  /** A step left out a fault of size zero. The measured window of a trial starts here, as it would with the fault. */
+  /** A step left out a fault of size zero. It opens the measured window, as the fault would. */
   | { kind: 'zero-fault' }
+  /** A step opened or closed the measured window. */
+  | { kind: 'measure'; edge: 'start' | 'stop' }
   /** Marks the start and the end of the history that builds given logs. */
   | { kind: 'build-logs'; logs: readonly (readonly Term[])[] }
   | { kind: 'logs-built' }
-  /** The run starts shutting down. Later events are excluded from all metrics. */
-  | { kind: 'end' }
+  /** The run starts shutting down. `pauseMs` is the time since its last step and timed fault, which is not measured. */
+  | { kind: 'end'; pauseMs?: number }
   /** The clients of a run with many groups were behind their rate. The trace has the operations of only one group. */
   | ({ kind: 'backlog' } & Backlog)
   /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */

@@ -8,10 +8,17 @@ import { BACKLOG_TRENDS, type Backlog } from '../load/backlog.ts';
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
-  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'wait' | 'campaign' | 'transfer' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'end'; readonly pauseNs: number }
+  | { readonly kind: 'measure'; readonly edge: 'start' | 'stop' }
   | { readonly kind: 'build-logs'; readonly logs: readonly (readonly Term[])[] }
   | { readonly kind: 'say'; readonly text: string; readonly aliases?: Readonly<Record<string, NodeId>> }
-  | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
+  | {
+      readonly kind: 'workload';
+      readonly clients: number;
+      readonly perSecond?: number;
+      readonly readRatio: number;
+    }
   | { readonly kind: 'backlog'; readonly backlog: Backlog }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
@@ -47,13 +54,17 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
   const fields = command as Fields;
   switch (fields['kind']) {
     case 'wait':
-    case 'end':
+    case 'transfer':
     case 'campaign':
     case 'heal':
     case 'end-fault':
     case 'zero-fault':
     case 'logs-built':
       return { kind: fields['kind'] };
+    case 'end':
+      return { kind: 'end', pauseNs: Math.max(Math.round((numberIn(fields, 'pauseMs') ?? 0) * 1e6), 0) };
+    case 'measure':
+      return { kind: 'measure', edge: fields['edge'] === 'stop' ? 'stop' : 'start' };
     case 'build-logs': {
       const { logs } = fields;
       const isLog = (log: unknown): boolean => Array.isArray(log) && log.every(Number.isSafeInteger);
@@ -70,7 +81,8 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
       const clients = numberIn(fields, 'clients');
       if (clients === undefined) return undefined;
       const perSecond = numberIn(fields, 'perSecond');
-      return { kind: 'workload', clients, ...(perSecond === undefined ? {} : { perSecond }) };
+      const readRatio = Math.min(Math.max(numberIn(fields, 'readRatio') ?? 0, 0), 1);
+      return { kind: 'workload', clients, readRatio, ...(perSecond === undefined ? {} : { perSecond }) };
     }
     case 'backlog': {
       const backlog = parseBacklog(fields);

@@ -72,7 +72,6 @@ export const COST_MEASURES: Readonly<Record<keyof ConsensusCosts, RunMetricName>
   bytes: 'byteCost',
   syncs: 'syncCost',
   roundTrips: 'roundTrips',
-  downtimeMs: 'downtime',
   changeMessages: 'messageCost',
   changeBytes: 'byteCost',
   slotsRecovered: 'recoveredEntries',

@@ -10,7 +10,6 @@ import { ROUND_TRIPS } from '../protocols/round-trips.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../queries/rows.ts';
 import { readHeartbeatNs } from '../state/pending-entries.ts';
 import { ElectionTracker } from './election-tracker.ts';
-import { findOpenPeriod } from './find-failover.ts';
 import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTimeTracker } from './leaderless.ts';
 import { LeaderlessPeriods, type LastElectionState } from './leaderless-periods.ts';
 import { LOGGED_LEADERLESS_EVENT_KINDS, LoggedLeaderlessTracker } from './logged-leaderless.ts';
@@ -114,7 +113,7 @@ export class AvailabilityTracker {
     return this.#waits.ended.length;
   }
 
-  /** True once a leader was elected or a write was answered. There are no outages before that. */
+  /** True once a leader was elected or, in basic Paxos, the nodes are up. There are no outages before that. */
   get hasStarted(): boolean {
     return this.#waits.hasStarted;
   }
@@ -166,14 +165,6 @@ export class AvailabilityTracker {
   }
 
   /**
-   * Returns how long operations have been in flight between the latest answer and `nowNs`. This is a
-   * lower bound for downtime that has not ended.
-   */
-  waitedMs(nowNs: Nanoseconds): number {
-    return this.#elections.getWaitedNs(nowNs) / 1e6;
-  }
-
-  /**
    * Returns the periods in which no leader could commit, in order. The same array is returned until something
    * changes.
    */
@@ -212,6 +203,6 @@ export class AvailabilityTracker {
    * memory use in long runs.
    */
   forget(beforeNs: Nanoseconds): void {
-    this.#elections.forget(beforeNs, findOpenPeriod(this.leaderless())?.fromNs);
+    this.#elections.forget(beforeNs);
   }
 }

@@ -7,7 +7,6 @@ import type { Coverage } from '../coverage/coverage.ts';
 import { formatEventId } from '../events.ts';
 import type { EventHeader, EventId, Nanoseconds, TraceEvent } from '../events.ts';
 import type { ElectionRow } from '../queries/rows.ts';
-import { AnswerTracker, isAnswer } from '../state/answers.ts';
 import { STEADY_STATE_EVENT_KINDS } from './leaderless.ts';
 import type { LoggedLeaderlessTracker } from './logged-leaderless.ts';
 import { formsQuorum, resolveQuorumSize, type QuorumSizes } from './quorums.ts';
@@ -102,7 +101,6 @@ export class ElectionTracker {
   readonly #quorums: QuorumSizes;
   readonly #coverage: Coverage;
   readonly #votes = new Map<string, NodeId[]>();
-  readonly #answers = new AnswerTracker();
   /** Finalized elections, which are not recomputed. */
   readonly #finalized: Map<Term, ElectionRow>;
   /**
@@ -151,14 +149,6 @@ export class ElectionTracker {
         // In Paxos, a leader that accepts a value in its own ballot has proposed that value, even if the
         // value comes from an earlier ballot.
         if (event.ballot === this.#leadershipOf(event.source)?.term) this.#propose(event);
-        return;
-      case 'invoke':
-      case 'complete':
-      case 'forgotten':
-        this.#answers.feed(event);
-        // This answer may end the downtime of the latest election, so invalidate the cached rows.
-        if (event.kind === 'complete' && isAnswer(event) && this.#rows?.at(-1)?.downtimeMs === null)
-          this.#rows = undefined;
         return;
       case 'commit':
         this.#commit(event.source, event.atNs);
@@ -216,30 +206,17 @@ export class ElectionTracker {
     return this.logged === undefined && this.#coverage.commits !== 'none';
   }
 
-  /** Returns how long operations have been in flight between the latest answer and `nowNs`. */
-  getWaitedNs(nowNs: Nanoseconds): Nanoseconds {
-    return this.#answers.waitedSinceLastNs(nowNs);
-  }
-
-  /**
-   * Finalizes the elections that ended before `beforeNs` and frees the data that only they need.
-   *
-   * @param openNs The start of the leaderless period that is still open, from which its downtime is measured.
-   */
-  forget(beforeNs: Nanoseconds, openNs: Nanoseconds = Infinity): void {
-    const { lastNs } = this.#answers;
-    let neededNs = Math.min(beforeNs, openNs);
+  /** Finalizes the elections that ended before `beforeNs` and frees the data that only they need. */
+  forget(beforeNs: Nanoseconds): void {
     let newest: ElectionRow | undefined;
-    for (const row of this.rows()) {
-      const overNs = row.firstCommitNs ?? row.electedNs;
-      if (overNs >= beforeNs || lastNs <= overNs) {
-        neededNs = Math.min(neededNs, row.startedNs);
-        break;
-      }
+    const rows = this.rows();
+    for (const row of rows) {
+      // The latest leader may still commit.
+      const overNs = row.firstCommitNs ?? (row === rows.at(-1) ? Infinity : row.electedNs);
+      if (overNs >= beforeNs) break;
       this.#finalized.set(row.term, row);
       newest = row;
     }
-    this.#answers.forget(neededNs);
     if (newest === undefined) return;
     const { term, electedNs } = newest;
     // A lagging node can be the first to notice the loss of this leader, and campaign in an old term.
@@ -423,7 +400,7 @@ export class ElectionTracker {
       campaignMs: (endedNs - noticedNs) / 1e6,
       firstCommitMs:
         firstCommitNs === null || hadNothingToCommit(leadership) ? null : (firstCommitNs - electedNs) / 1e6,
-      downtimeMs: this.#answers.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
+      downtimeMs: null,
       splitVotes: splitTerms.size,
       candidates: [...new Set(inTime.map((one) => one.node))],
       voters: [...voters].sort(),

@@ -8,10 +8,10 @@ import type { ElectionRow, LeaderlessPeriodRow } from '../queries/rows.ts';
  *
  * @param getLastFaultNs Returns the start of the last fault up to the given time, or 0 if there is none.
  */
-export function findFailoverPeriod(
-  periods: readonly LeaderlessPeriodRow[],
+export function findFailoverPeriod<Period extends Pick<LeaderlessPeriodRow, 'fromNs'>>(
+  periods: readonly Period[],
   getLastFaultNs: (untilNs: Nanoseconds) => Nanoseconds,
-): LeaderlessPeriodRow | undefined {
+): Period | undefined {
   const faultNs = getLastFaultNs(periods.at(-1)?.fromNs ?? 0);
   return periods.find(({ fromNs }) => fromNs >= faultNs);
 }

@@ -19,6 +19,11 @@ export function arePaxosOptions(options: object): boolean {
   return 'quorums' in options;
 }
 
+/** True for the options of basic Paxos, because only its proposers back off. */
+export function areBasicPaxosOptions(options: object): boolean {
+  return 'backOffMs' in options;
+}
+
 function countOr0(value: unknown): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : 0;
 }

@@ -1,7 +1,10 @@
 /** Decides whether the clients kept up with the rate of their workload. The folder's README gives the rules. */
 import type { Nanoseconds } from '../events.ts';
 import { selectWorstBacklog, type Backlog } from './backlog.ts';
-import { getDueNs, type OperationLog, type RatePeriod, type TimedOperation } from './operation-log.ts';
+import type { WorkloadPeriod } from './command-history.ts';
+import type { MeasuredWindow } from './measured-window.ts';
+import type { ClientRecord } from './client-record.ts';
+import type { OperationTable, TimedOperation } from './operation-table.ts';
 
 /** A queue that has lasted this long is not jitter. */
 const LASTING_NS = 1e9;
@@ -10,31 +13,47 @@ const GAIN_MIN = 0.02;
 /** A smaller fall from the longest wait can be jitter. */
 const PEAK_SHARE_MAX = 0.9;
 
-/** Returns the worst backlog among the workloads that were running between `fromNs` and `endNs`. */
+/** Returns the worst backlog among the workloads that were running in a time range. No operation before `keptNs` is known. */
 export function findWorstBacklog(
-  log: OperationLog,
-  fromNs: Nanoseconds,
-  endNs: Nanoseconds,
+  { operations, history }: ClientRecord,
+  { fromNs, toNs, endNs }: Pick<MeasuredWindow, 'fromNs' | 'toNs' | 'endNs'>,
+  keptNs: Nanoseconds = 0,
 ): Backlog | undefined {
-  const periods = log.listRatePeriods(endNs).filter(({ toNs }) => toNs > fromNs);
-  return selectWorstBacklog(periods.map((period) => findBacklog(period, log.operations, log.lastFaultNs)));
-}
-
-/** False if the last operation of a period shows that it has no backlog, so that the others need not be read. */
-export function mayHaveBacklog(period: RatePeriod, last: TimedOperation): boolean {
-  return last.queuedNs !== 0 || period.toNs - last.invokedNs >= getLastingNs(period);
-}
-
-/** @param all Operations in the order in which they were invoked. Those of other workloads are ignored. */
-export function findBacklog(
-  period: RatePeriod,
-  all: readonly TimedOperation[],
-  lastFaultNs: Nanoseconds,
-): Backlog | undefined {
-  const { fromNs, toNs, perSecond, clients } = period;
-  const sent = all.filter(
-    ({ queuedNs, invokedNs }) => queuedNs !== null && fromNs <= invokedNs && invokedNs <= toNs,
+  const periods = history
+    .listWorkloads(keptNs, endNs)
+    .filter((period) => period.perSecond > 0 && period.toNs > fromNs && period.fromNs < toNs);
+  return selectWorstBacklog(
+    periods.map((period) => findBacklog(period, listSent(operations, period), history.faultsNs.at(-1) ?? 0)),
   );
+}
+
+interface SentOperation extends TimedOperation {
+  /** How long it waited for a free client. */
+  readonly queuedNs: Nanoseconds;
+}
+
+/** Returns the operations of a period, or none if the last one shows that it has no backlog. */
+function listSent(operations: OperationTable, period: WorkloadPeriod): SentOperation[] {
+  const first = operations.countInvokedBefore(period.fromNs);
+  const sent: SentOperation[] = [];
+  for (let row = operations.countInvokedBefore(period.toNs + 1) - 1; row >= first; row--) {
+    if (!operations.isOfWorkload(row)) continue;
+    const operation = operations.get(row);
+    const queuedNs = operation.invokedNs - operation.dueNs;
+    if (sent.length === 0 && queuedNs === 0 && period.toNs - operation.invokedNs < getLastingNs(period))
+      break;
+    sent.push({ ...operation, queuedNs });
+  }
+  return sent.reverse();
+}
+
+/** @param latestFaultNs A queue that drained before this time says nothing about the cluster as it is now. */
+function findBacklog(
+  period: WorkloadPeriod,
+  sent: readonly SentOperation[],
+  latestFaultNs: Nanoseconds,
+): Backlog | undefined {
+  const { toNs, perSecond, clients } = period;
   const last = sent.at(-1);
   const idleAt = sent.findLastIndex(({ queuedNs }) => queuedNs === 0);
   const queued = sent.slice(idleAt + 1);
@@ -43,14 +62,14 @@ export function findBacklog(
 
   // A client that became free and sent nothing had nothing to send, or had been stopped.
   const busyToNs = inFlight.reduce((least, { endedNs }) => Math.min(least, endedNs), toNs);
-  const busyNs = busyToNs - (queued[0] ? getDueNs(queued[0]) : last.invokedNs + 1e9 / perSecond);
+  const busyNs = busyToNs - (queued[0] ? queued[0].dueNs : last.invokedNs + 1e9 / perSecond);
   if (busyNs < getLastingNs(period)) return undefined;
 
-  const waitNs = busyToNs - getDueNs(last);
+  const waitNs = busyToNs - last.dueNs;
   const unsent = Math.floor((waitNs * perSecond) / 1e9);
   const isFamiliar = sent
     .slice(0, idleAt + 1)
-    .some((one) => getDueNs(one) >= lastFaultNs && (one.queuedNs ?? 0) >= waitNs);
+    .some((one) => one.dueNs >= latestFaultNs && one.queuedNs >= waitNs);
   const isBlocked = queued.length < 2 * clients || hasStoppedAnswering(sent, busyToNs);
   const drains = isFamiliar || (!isBlocked && isDraining(queued, clients, busyNs));
   const trend = drains ? 'draining' : isBlocked ? 'blocked' : 'saturated';
@@ -66,34 +85,31 @@ export function findBacklog(
   };
 }
 
-function getLastingNs({ fromNs, toNs }: RatePeriod): Nanoseconds {
+function getLastingNs({ fromNs, toNs }: WorkloadPeriod): Nanoseconds {
   return Math.min(LASTING_NS, (toNs - fromNs) / 2);
 }
 
-function isDraining(queued: readonly TimedOperation[], clients: number, busyNs: Nanoseconds): boolean {
+function isDraining(queued: readonly SentOperation[], clients: number, busyNs: Nanoseconds): boolean {
   const quarter = measureTrend(queued, clients * Math.max(1, Math.floor(queued.length / 4 / clients)));
   if (quarter.gain > GAIN_MIN || quarter.gain * busyNs > quarter.waitNs) return true;
   // A queue that began to drain only just now still has its long rise in those blocks.
   const round = measureTrend(queued, clients);
-  const peakNs = queued.reduce((most, { queuedNs }) => Math.max(most, queuedNs ?? 0), 0);
+  const peakNs = queued.reduce((most, { queuedNs }) => Math.max(most, queuedNs), 0);
   return round.gain > GAIN_MIN && round.waitNs < PEAK_SHARE_MAX * peakNs;
 }
 
 /** Compares the last `size` operations with those before. `gain` is the fall of their mean wait per unit of time. */
-function measureTrend(
-  queued: readonly TimedOperation[],
-  size: number,
-): { waitNs: Nanoseconds; gain: number } {
+function measureTrend(queued: readonly SentOperation[], size: number): { waitNs: Nanoseconds; gain: number } {
   const [earlier, later] = [queued.slice(-2 * size, -size), queued.slice(-size)];
-  const getMean = (block: readonly TimedOperation[], field: 'queuedNs' | 'invokedNs'): Nanoseconds =>
-    block.reduce((sum, one) => sum + (one[field] ?? 0), 0) / size;
+  const getMean = (block: readonly SentOperation[], field: 'queuedNs' | 'invokedNs'): Nanoseconds =>
+    block.reduce((sum, one) => sum + one[field], 0) / size;
   const waitNs = getMean(later, 'queuedNs');
   const elapsedNs = getMean(later, 'invokedNs') - getMean(earlier, 'invokedNs');
   return { waitNs, gain: (getMean(earlier, 'queuedNs') - waitNs) / elapsedNs };
 }
 
 /** True if the time since the last answer is much longer than that answer took. */
-function hasStoppedAnswering(sent: readonly TimedOperation[], toNs: Nanoseconds): boolean {
+function hasStoppedAnswering(sent: readonly SentOperation[], toNs: Nanoseconds): boolean {
   const last = sent.findLast(({ isAnswered, endedNs }) => isAnswered && endedNs <= toNs);
   return (
     last === undefined || toNs - last.endedNs > Math.max(LASTING_NS, 2 * (last.endedNs - last.invokedNs))

@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
 import { STEADY_STATE_EVENT_KINDS, type LeaderlessTimeTracker } from '../elections/leaderless.ts';
 import { CONTACT_WITHIN_HEARTBEATS } from '../elections/quorum-contacts.ts';
-import { arePaxosOptions } from '../elections/quorums.ts';
+import { areBasicPaxosOptions, arePaxosOptions } from '../elections/quorums.ts';
 import type { EventOf, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
@@ -56,6 +56,8 @@ export class WriteWaitTracker {
   /** Set in a Paxos run until a leader is elected, which in basic Paxos never happens. */
   #proposers: WaitingProposers | undefined;
   #phase: 'starting' | 'running' | 'stopping' = 'starting';
+  /** In basic Paxos, the nodes that have not started yet. */
+  #unstarted: Set<NodeId> | undefined;
   /** The latest node that was elected, whether or not it can commit. */
   #leader: NodeId | undefined;
   #nowNs: Nanoseconds = 0;
@@ -79,6 +81,7 @@ export class WriteWaitTracker {
     const heartbeatNs = readHeartbeatNs(options);
     this.#leadership = leadership;
     this.#allowance = new DelayAllowance(options);
+    if (areBasicPaxosOptions(options)) this.#unstarted = new Set();
     if (arePaxosOptions(options)) this.#proposers = new WaitingProposers(options);
     this.#contactWithinNs = heartbeatNs === Infinity ? 0 : CONTACT_WITHIN_HEARTBEATS * heartbeatNs;
   }
@@ -87,7 +90,7 @@ export class WriteWaitTracker {
     return this.#nowNs;
   }
 
-  /** True once the start-up is over: a leader was elected, or something was committed. */
+  /** True once the start-up is over: a leader was elected, something was committed, or the nodes of basic Paxos are up. */
   get hasStarted(): boolean {
     return this.#phase !== 'starting';
   }
@@ -181,6 +184,10 @@ export class WriteWaitTracker {
     switch (event.kind) {
       case 'run-started':
         this.normal.isSimulated = event.simulated !== undefined;
+        this.#unstarted &&= new Set(event.nodes);
+        break;
+      case 'node-started':
+        if (this.#unstarted?.delete(event.source) && this.#unstarted.size === 0) this.#startWithoutLeader();
         break;
       case 'role':
         if (event.to === 'leader') this.#elect(event.source);
@@ -224,6 +231,12 @@ export class WriteWaitTracker {
         break;
       default:
     }
+  }
+
+  /** Only the lab's own nodes run basic Paxos. */
+  #startWithoutLeader(): void {
+    this.#phase = 'running';
+    this.#recordsApply = true;
   }
 
   #elect(leader: NodeId): void {

@@ -6,7 +6,8 @@
 import type { FateTotals, WriteFates } from '../fates/write-fate.ts';
 import type { ManualOperation } from './manual-operations.ts';
 import type { Backlog } from '../load/backlog.ts';
-import type { Latency } from '../load/latency-sample.ts';
+import type { WindowMeasures } from '../load/client-meter.ts';
+import type { ClientWait } from '../load/client-waits.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
 import type { BallotProgress } from '../protocols/ballot-progress.ts';
 import type { BallotOutcomeCounts, BallotOutcomeBucket, BallotRow } from '../protocols/ballots.ts';
@@ -167,27 +168,18 @@ export interface TraceTotals {
  * The key events of a run, such as its first violation. A field is null if that event never happened.
  */
 export interface RunHighlights {
-  /**
-   * The longest period in which a client was waiting and no client got a reply. Startup, before the first
-   * reply, is excluded.
-   */
-  unanswered: {
-    fromNs: Nanoseconds;
-    toNs: Nanoseconds;
-    /** The length of the wait: the part of the period in which an operation was in flight. */
-    waitedNs: Nanoseconds;
-    /** True if the clients were still waiting at the last step, so that the length is a lower bound. */
-    isOpen: boolean;
-    /** The operation whose reply ended the period, or null if it has not ended. */
-    operation: OperationId | null;
-  } | null;
   firstFinding: Pick<FindingRow, 'rule' | 'atNs' | 'event' | 'text'> | null;
   /** When the first leader was elected or, if there was none, when the nodes had started. */
   upNs: Nanoseconds;
 }
 
-/** The operations that overlap a time range, counted by outcome, and the longest wait in that range. */
-export type ClientImpact = Record<OperationRow['outcome'], number> & Pick<RunHighlights, 'unanswered'>;
+export interface LongestWait extends ClientWait {
+  /** The operation whose answer ended the wait, or null if none did. */
+  readonly operation: OperationId | null;
+}
+
+/** The operations that overlap a time range, counted by outcome, and the longest wait among them. */
+export type ClientImpact = Record<OperationRow['outcome'], number> & { longestWait: LongestWait | null };
 
 /** The writes that were invoked in a time range, or a sample of them, as columns in the order of invocation. */
 export interface WriteTimings {
@@ -206,15 +198,10 @@ export interface WriteTimings {
   slowest?: WriteTimings;
 }
 
-/** The writes that were due in a time range. A percentile is null if none has a latency. */
-export interface WriteLatency {
-  /** The number of writes in the sample. */
-  count: number;
-  isSampled: boolean;
-  p50: Latency | null;
-  p99: Latency | null;
-  /** The slowest acknowledged write. */
-  slowest: Latency | null;
+export interface TraceClientMeasures extends WindowMeasures {
+  readonly longestWait: LongestWait | null;
+  /** The write whose latency is the median, if one is. */
+  readonly typicalWrite: OperationId | null;
 }
 
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
@@ -290,13 +277,8 @@ interface TraceQueries {
   clientImpact: ClientImpact;
   /** One item per range. A range with more than `limit` operations is sampled. */
   writeTimings: { timings: WriteTimings[] };
-  /** Both ranges end with the last step. `sinceLastFault` is the window of an experiment, or null without a fault. */
-  writeLatency: {
-    whole: WriteLatency;
-    sinceLastFault: WriteLatency | null;
-    /** The result of the `backlog` query, which this query has to compute anyway. */
-    backlog: Backlog | null;
-  };
+  /** Measures the run's window or, if they are given, `ranges`. These must not overlap. */
+  clientMeasures: TraceClientMeasures;
   /** Null if the clients kept the rate of every workload, or had none. */
   backlog: { backlog: Backlog | null };
   /** Returns every period in which no leader could commit, in order. */

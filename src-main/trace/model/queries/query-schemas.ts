@@ -150,7 +150,7 @@ export const querySchemas = {
   groups: nothing,
   clientImpact,
   writeTimings: z.strictObject({ ranges: z.array(z.strictObject(span)).max(200), limit: rows }),
-  writeLatency: nothing,
+  clientMeasures: z.strictObject({ ranges: z.array(z.strictObject(span)).max(10_000).optional() }),
   backlog: nothing,
   casMismatches: nothing,
   leaderless: nothing,

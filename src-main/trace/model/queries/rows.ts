@@ -90,10 +90,12 @@ export interface ElectionRow {
    */
   firstCommitMs: number | null;
   /**
-   * The clients' longest wait between two answers (see `isAnswer`) that overlaps the election. Null unless
-   * operations were answered both before and after it.
+   * The longest wait of a client that overlaps the failover, or null if no client waited. Only the query `elections`
+   * computes it.
    */
   downtimeMs: number | null;
+  /** Set if `downtimeMs` is a lower bound, because a wait has not ended. */
+  isDowntimeOpen?: true;
   /** The number of terms in this election that had two or more candidates and no winner. */
   splitVotes: number;
   candidates: NodeId[];

@@ -13,9 +13,6 @@ export interface MessageMetrics {
 export interface OperationMetrics {
   outcome: OperationRow['outcome'];
   count: number;
-  /** The median time from invocation to completion, or null if no operation had this outcome. */
-  p50Ms: number | null;
-  p99Ms: number | null;
 }
 
 /** Message and operation metrics for the whole run. */
@@ -37,8 +34,6 @@ export interface ConsensusCosts {
   syncs: number | null;
   /** The median number of round trips between servers per write. */
   roundTrips: number | null;
-  /** How long clients waited when a leader that was lost to a fault was replaced. Null if none was waiting then. */
-  downtimeMs: number | null;
   /**
    * The number of messages in the election that replaced the lost leader: votes or promises, plus any
    * catch-up that the new leader needed before it could lead.

@@ -1,34 +1,27 @@
 /** Reads the elections for every view and result. */
+import { isFirstElection } from '../../model/elections/find-failover.ts';
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
 import type { ElectionRow } from '../../model/queries/rows.ts';
-import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { readElections } from '../rows.ts';
-import { queryClientImpact } from './clients/client-impact.ts';
+import { readClients } from './clients/read-clients.ts';
+import { readRunBounds } from './run-bounds.ts';
 
 export const ELECTIONS_MAX = 100_000;
-/** Clients need a retry or two to find a new leader, so a wait that is longer by less than this is not examined. */
-const RETRIES_MS = 250;
 
+/** Leaves out the failovers that ended after the last step. */
 export function queryElections(trace: QueryableTrace): { elections: ElectionRow[] } {
-  const discardedNs = getDiscardedRangeEndNs(trace.database);
-  const elections = readElections(trace.database, ELECTIONS_MAX).map((row) =>
-    row.startedNs < discardedNs ? row : { ...row, downtimeMs: limitWaitMs(trace, row) },
-  );
+  const rows = readElections(trace.database, ELECTIONS_MAX);
+  if (rows.every(isFirstElection)) return { elections: rows };
+  const { lastStepNs = Infinity } = readRunBounds(trace.database);
+  const { meter } = readClients(trace);
+  const elections = rows.flatMap((row) => {
+    if (isFirstElection(row)) return row;
+    if (row.electedNs > lastStepNs) return [];
+    const fromNs = row.startedNs;
+    const wait = meter.findLongestWait({ fromNs, toNs: fromNs + getLeaderlessTimeMs(row) * 1e6 });
+    if (wait === null) return row;
+    return { ...row, downtimeMs: wait.waitedNs / 1e6, ...(wait.isOpen && { isDowntimeOpen: true as const }) };
+  });
   return { elections };
-}
-
-/**
- * The stored wait covers all the time between two answers. With few operations, that can include a write that was
- * sent long after the failover, and that waited for another reason. Returns null if no client waited for the failover.
- */
-function limitWaitMs(trace: QueryableTrace, election: ElectionRow): number | null {
-  const { downtimeMs, startedNs } = election;
-  const failoverMs = getLeaderlessTimeMs(election);
-  if (downtimeMs === null || downtimeMs <= failoverMs + RETRIES_MS) return downtimeMs;
-  const failover = { fromNs: startedNs, toNs: startedNs + Math.round(failoverMs * 1e6) + 1 };
-  const { unanswered } = queryClientImpact(trace, failover);
-  if (unanswered === null) return null;
-  // The query does not follow a wait into the shutdown.
-  return unanswered.isOpen ? downtimeMs : Math.min(downtimeMs, unanswered.waitedNs / 1e6);
 }

@@ -7,7 +7,12 @@ import { queryBallots } from './paxos/ballots.ts';
 import { queryBookmarks, readNoteHistory } from './bookmarks.ts';
 import { queryCausalChain } from './events/chain.ts';
 import { queryStateChanges } from './events/changes.ts';
-import { queryCasMismatches, queryClientImpact } from './clients/client-impact.ts';
+import {
+  queryBacklog,
+  queryCasMismatches,
+  queryClientImpact,
+  queryClientMeasures,
+} from './clients/client-impact.ts';
 import { queryWriteTimings } from './clients/write-timings.ts';
 import { queryCommits } from './timeline/commits.ts';
 import { queryCatchUps } from './costs/catch-ups.ts';
@@ -40,8 +45,6 @@ import { queryAdjacentTimelineItem } from './events/step.ts';
 import { queryTraffic } from './timeline/traffic.ts';
 import { queryTablePage } from './timeline/table-page.ts';
 import { queryElectionRounds } from './election-rounds.ts';
-import { queryBacklog } from './clients/backlog.ts';
-import { queryWriteLatency } from './clients/write-latency.ts';
 import { queryLatencyParts } from './writes/latency-parts.ts';
 
 /** A batch blocks other queries, and counts as one query for the reader's limits on time and memory. */
@@ -75,7 +78,7 @@ export const queryHandlers: {
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,
   writeTimings: queryWriteTimings,
-  writeLatency: queryWriteLatency,
+  clientMeasures: queryClientMeasures,
   backlog: queryBacklog,
   casMismatches: queryCasMismatches,
   leaderless: queryLeaderlessPeriods,

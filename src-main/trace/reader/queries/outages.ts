@@ -1,5 +1,4 @@
 /** Implements the `leaderless` and `outages` queries. They leave out the stored rows that are no outage of the run. */
-import type { Nanoseconds } from '../../model/events.ts';
 import type { LeaderlessPeriodRow, OutageRow } from '../../model/queries/rows.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { readLeaderlessPeriods, readOutages } from '../rows.ts';
@@ -12,14 +11,32 @@ export function queryLeaderlessPeriods(trace: QueryableTrace): { leaderless: Lea
   const isEmpty = ({ fromNs, toNs, election }: LeaderlessPeriodRow): boolean =>
     toNs === fromNs && election === null && trace.coverage.times === 'exact';
   const periods = readLeaderlessPeriods(trace.database, ROWS_MAX).filter((period) => !isEmpty(period));
-  return { leaderless: omitShutdown(trace, periods) };
+  return { leaderless: cutAtLastStep(trace, periods, { endedBy: null, election: null }) };
 }
 
 export function queryOutages(trace: QueryableTrace): { outages: OutageRow[] } {
-  return { outages: omitShutdown(trace, readOutages(trace.database, ROWS_MAX)) };
+  return { outages: cutAtLastStep(trace, readOutages(trace.database, ROWS_MAX), {}) };
 }
 
-function omitShutdown<T extends { readonly fromNs: Nanoseconds }>(trace: QueryableTrace, rows: T[]): T[] {
+/**
+ * What happens during the shutdown is no recovery. The exception is the first commit of a leader that was elected in
+ * time, because a scenario can end with that election.
+ *
+ * @param open The other fields of a row that has not ended.
+ */
+function cutAtLastStep<Row extends Pick<OutageRow, 'fromNs' | 'toNs'>>(
+  trace: QueryableTrace,
+  rows: Row[],
+  open: Partial<Row>,
+): Row[] {
   const lastStepNs = rows.length === 0 ? undefined : readRunBounds(trace.database).lastStepNs;
-  return lastStepNs === undefined ? rows : rows.filter(({ fromNs }) => fromNs <= lastStepNs);
+  if (lastStepNs === undefined) return rows;
+  const endingElection = trace.statement(
+    'SELECT 1 FROM leaderless JOIN election ON number = leaderless.election WHERE to_ns = ? AND elected_ns <= ?',
+  );
+  const isOpen = ({ toNs }: Row): boolean =>
+    toNs !== null && toNs > lastStepNs && endingElection.get(toNs, lastStepNs) === undefined;
+  return rows
+    .filter(({ fromNs }) => fromNs <= lastStepNs)
+    .map((row) => (isOpen(row) ? { ...row, ...open, toNs: null } : row));
 }

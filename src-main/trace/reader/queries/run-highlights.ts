@@ -1,19 +1,14 @@
-/** Finds the highlights of a run, such as the longest wait of its clients and the first rule violation. */
-import { hasClientTimes } from '../../model/coverage/coverage.ts';
+/** Finds the highlights of a run, such as its first rule violation. */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunHighlights } from '../../model/queries/queries.ts';
-import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
-import { findLongestUnanswered } from './clients/client-impact.ts';
 import { readRunBounds } from './run-bounds.ts';
 
 export function queryRunHighlights(trace: QueryableTrace): RunHighlights {
   const firstFinding = trace
     .statement('SELECT rule, at_ns AS atNs, event, text FROM finding ORDER BY at_ns, key LIMIT 1')
     .get() as RunHighlights['firstFinding'] | undefined;
-  const isDowntimeKnown = hasClientTimes(trace.coverage) && getDiscardedRangeEndNs(trace.database) === 0;
   return {
-    unanswered: isDowntimeKnown ? findLongestUnanswered(trace) : null,
     firstFinding: firstFinding ?? null,
     upNs: whenUp(trace),
   };

@@ -1,6 +1,5 @@
 /** Computes summary metrics for the whole run, for reports and run comparisons. */
 import type { Term } from '../../../consensus/replica.ts';
-import { getPercentileMs } from '../../model/queries/latency.ts';
 import type { MessageMetrics, OperationMetrics, RunMetrics } from '../../model/queries/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
 import type { OperationRow } from '../../model/queries/rows.ts';
@@ -38,24 +37,5 @@ function operations(trace: QueryableTrace): OperationMetrics[] {
       number,
     ][],
   );
-  const tookNs = new Map<string, number[]>(OUTCOMES.map((outcome) => [outcome, []]));
-  const completed = trace
-    .statement(
-      `SELECT outcome, completed_ns - invoked_ns FROM operation
-      WHERE completed_ns IS NOT NULL AND invoked_ns IS NOT NULL`,
-    )
-    .raw();
-  for (const row of completed.iterate()) {
-    const [outcome, ns] = row as [string, number];
-    tookNs.get(outcome)?.push(ns);
-  }
-  return OUTCOMES.map((outcome) => {
-    const ascending = Float64Array.from(tookNs.get(outcome) ?? []).sort();
-    return {
-      outcome,
-      count: counts.get(outcome) ?? 0,
-      p50Ms: getPercentileMs(ascending, 0.5),
-      p99Ms: getPercentileMs(ascending, 0.99),
-    };
-  });
+  return OUTCOMES.map((outcome) => ({ outcome, count: counts.get(outcome) ?? 0 }));
 }

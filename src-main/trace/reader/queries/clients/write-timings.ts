@@ -2,7 +2,7 @@
 import type { QueryParams, QueryResult, WriteTimings } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
-import { ANSWERED_FLAG } from './client-impact.ts';
+import { ANSWERED_FLAG } from './read-clients.ts';
 import { AND_IS_WRITE } from './operations.ts';
 import { SAMPLED_WRITES, sampleWrites } from './sample-writes.ts';
 

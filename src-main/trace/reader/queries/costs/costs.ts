@@ -12,10 +12,10 @@ import { isLeaderlessProtocol } from '../../../model/protocols/protocols.ts';
 import type { ElectionRow } from '../../../model/queries/rows.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../../recorder/message-facts.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { readLeaderlessPeriods } from '../../rows.ts';
-import { ELECTIONS_MAX, queryElections } from '../elections.ts';
+import { readElections, readLeaderlessPeriods } from '../../rows.ts';
+import { ELECTIONS_MAX } from '../elections.ts';
 import { countCommands } from './command-count.ts';
-import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
+import { countAdoptedSlots } from './adopted-slots.ts';
 import { CATCH_UP_TYPES } from './cost-sql.ts';
 import { COUNTED_ELECTION, countElectionMessages, SPANS } from './election-messages.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
@@ -36,23 +36,23 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const { givenLogs, lastStepNs } = readRunBounds(trace.database);
   const startNs = Math.max(0, getResultsStartNs(givenLogs));
   const endNs = lastStepNs ?? getTraceEndNs(trace);
-  const elections = queryElections(trace).elections.filter(({ electedNs }) => electedNs <= endNs);
+  const elections = readElections(trace.database, ELECTIONS_MAX).filter(
+    ({ electedNs }) => electedNs <= endNs,
+  );
   const election = listFailoverElections(trace, endNs, elections).at(-1);
-  const downtimeMs = election?.downtimeMs ?? null;
-  if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs };
+  if (!isWhole(trace)) return { ...UNKNOWN };
   const taken = recovered(trace, elections);
   const protocol = trace.statement('SELECT protocol FROM run').pluck().get() as string;
   const isLed = !isLeaderlessProtocol(protocol);
   return {
     ...UNKNOWN,
     ...perCommandCosts(trace, startNs, endNs, isLed, taken.noOps),
-    downtimeMs,
     ...(election && leaderChangeCosts(trace, endNs, election)),
-    ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
+    ...(isLed ? taken : { slotsRecovered: countAdoptedSlots(trace, endNs), noOps: 0 }),
   };
 }
 
-const UNKNOWN: Omit<ConsensusCosts, 'downtimeMs'> = {
+const UNKNOWN: ConsensusCosts = {
   messages: null,
   bytes: null,
   roundTrips: null,

@@ -7,7 +7,7 @@ import type { CompletedWrite, LatencyParts, WriteSample } from '../../../model/w
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { OPERATION_COLUMNS } from '../clients/operations.ts';
 import { readWriteLegs } from './write-path.ts';
-import { ANSWERED_FLAG } from '../clients/client-impact.ts';
+import { ANSWERED_FLAG } from '../clients/read-clients.ts';
 import { SAMPLED_WRITES, sampleWrites } from '../clients/sample-writes.ts';
 
 const FOLLOWED_MAX = 50;
