@@ -63,6 +63,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/groups.ts'],
     isSeeded: true,
   },
+  relations: {
+    summary: 'checks that harmless steps change no measure, and that every view measures the same',
+    run: ['test/campaigns/relations.ts'],
+    isSeeded: true,
+  },
   drafts: {
     summary: 'drafts exercises from generated runs, and checks them',
     run: ['test/campaigns/drafts.ts'],

@@ -54,7 +54,7 @@ const FOR_REAL_RUNS = [
   'time-slots',
   'totals',
   'verdicts',
-  'write-measures',
+  'client-measures',
 ];
 /** The twins that must make comparisons on each stored run. */
 const APPLYING = {

@@ -18,7 +18,7 @@ import {
   findOrCreateOutputFolder,
   runClaimExperiments,
 } from '../../../src-main/experiments/claims/run-claims.ts';
-import type { MeasuredValue } from '../../../src-main/experiments/measures/metric-collector.ts';
+import type { MeasuredValue } from '../../../src-main/experiments/measures/measured-value.ts';
 import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
 import type { ExperimentTrialResults } from '../../../src-main/experiments/claims/claim-metrics.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';

@@ -44,11 +44,11 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   newLeaderWithin: {
     examples: ['newLeaderWithin: 2s'],
-    says: 'a leader was replaced at least once, and no replacement took longer than this time',
+    says: 'in the [measured time](measures.md#the-measured-time), a leader was lost at least once, and each was replaced within this time',
   },
   leaderChanges: {
     examples: ['leaderChanges: { atMost: 0 }', 'leaderChanges: { atLeast: 1, during: cut }'],
-    says: 'the number of elections after the first is within these bounds',
+    says: 'the number of elections after the first, in the measured time or during the fault, is within these bounds',
   },
   termsWithoutLeader: {
     examples: ['termsWithoutLeader: { atLeast: 1 }'],
@@ -60,7 +60,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   writeLatency: {
     examples: ['writeLatency: { p50: { atLeast: 2s }, during: slow }'],
-    says: '`p50`, `p99` or `max` of the latency is within `atLeast` and `atMost`, for all writes or those that start during the fault. A rejected or unanswered write counts as infinitely slow for `atMost`, and with the time that its client waited for `atLeast`. At least one write must start',
+    says: '`p50`, `p99` or `max` of the [latency](measures.md#what-clients-experienced) is within `atLeast` and `atMost`, in the measured time or during the fault. At least one write must be due',
   },
   snapshotsInstalled: {
     examples: ['snapshotsInstalled: { atLeast: 3 }'],
@@ -76,7 +76,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   acknowledged: {
     examples: ['acknowledged: 10', 'acknowledged: 90%'],
-    says: 'at least this number or this percentage of the client operations succeeded',
+    says: 'at least this number of operations succeeded in the run, or this percentage of those that were due in the measured time',
   },
   noFinding: {
     examples: ['noFinding: true'],

@@ -173,6 +173,10 @@ export const STEP_DOCS: Readonly<
     examples: ['stable: { healthy: [n1, n3], commitWithin: 2s, noLeaderChange: 3s }'],
     says: 'checks liveness while the listed nodes form a healthy, connected majority. In this example, the cluster must commit within 2 s and then keep its leader for 3 s. The step ends when both have happened or the `liveness` rule is violated',
   },
+  measure: {
+    examples: ['measure: start', 'measure: stop'],
+    says: 'opens or closes the [measured time](measures.md#the-measured-time). Each may appear once, outside any `repeat`',
+  },
   nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects [random faults](#random-faults)' },
   repeat: {
     examples: [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { OpenLoopScheduler } from '../../../../src-main/node/client/open-loop-scheduler.ts';
 import { VirtualTimeline } from '../../../../src-main/simulation/engine/timeline.ts';
 import { findBacklog } from '../../../../src-main/trace/model/load/find-backlog.ts';
-import { LatencySample } from '../../../../src-main/trace/model/load/latency-sample.ts';
+import { LatencySample } from '../../../../src-main/trace/model/load/latency.ts';
 import { adviseOnOverload, describeBacklog } from '../../../../src-main/trace/wording/describe-load.ts';
 
 const MS = 1e6;

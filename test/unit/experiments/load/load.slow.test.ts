@@ -8,7 +8,8 @@ import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/si
 import { loadWritesAnswer } from '../../../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { layOutWaterfall } from '../../../../src-main/explain/writes/waterfall.ts';
 import { withTraceQueries } from '../../../../src-main/trace/reader/open.ts';
-import { compareWithLatencyView } from '../../../load/compare-with-view.ts';
+import { checkRelations } from '../../../load/check-relations.ts';
+import { compareRoutes } from '../../../load/compare-routes.ts';
 import { isRight, judgeGeneratedLoad } from '../../../load/generate-load.ts';
 import { callCli } from '../../../support/call-cli.ts';
 import { Comparisons } from '../../../twins/twin.ts';
@@ -252,7 +253,7 @@ describe('one run', () => {
   });
 });
 
-describe('a trial and the Latency view of its trace', () => {
+describe('a trial and the views of its trace', () => {
   async function record(scenario, number = 1) {
     const text = toExperiment({ scenario, measures: ['commitLatency', 'commitLatencyP99'] });
     const trace = createPath('.qlab');
@@ -261,7 +262,7 @@ describe('a trial and the Latency view of its trace', () => {
       { point: 0, number },
       trace,
     );
-    return { readings, query: (work) => withTraceQueries(trace, { foreign: false }, work) };
+    return { readings, trace, query: (work) => withTraceQueries(trace, { foreign: false }, work) };
   }
 
   const late = (step) => [{ after: '2s', ...step }, end('4s')];
@@ -281,12 +282,21 @@ describe('a trial and the Latency view of its trace', () => {
     ['a late overload', { cluster, workload: { clients: 2, perSecond: 50 }, steps: late(delay('50ms')) }],
     ['a failover', { cluster, workload: { perSecond: 50 }, steps: late({ kill: 'leader' }) }],
     ['a long outage', noQuorum],
+    [
+      'a chosen window',
+      { ...noQuorum, steps: [{ after: '1s', measure: 'start' }, ...late({ measure: 'stop' })] },
+    ],
+    ['a timed fault without an end', { ...noQuorum, steps: [{ after: '1s', ...delay('30ms'), for: '1s' }] }],
     ['an outage until the end', { cluster, workload: { perSecond: 50 }, steps: late({ kill: 'followers' }) }],
   ])('agree for %s', async (_, scenario) => {
     const comparisons = new Comparisons();
     for (const number of [1, 2]) {
-      const { readings, query } = await record(scenario, number);
-      await query((ask) => compareWithLatencyView(readings, ask, comparisons));
+      const { readings, trace } = await record(scenario, number);
+      const values = await compareRoutes(trace, comparisons);
+      expect(values).toMatchObject({
+        writeLatency: readings.commitLatency,
+        writeLatencyP99: readings.commitLatencyP99,
+      });
     }
     expect(comparisons.differences).toEqual([]);
     expect(comparisons.count).toBeGreaterThan(1);
@@ -310,4 +320,11 @@ describe('a trial and the Latency view of its trace', () => {
 
 it.each([1, 2, 3, 4])('gives the generated experiment %d its computed latency, or marks it', async (seed) => {
   expect((await judgeGeneratedLoad(seed)).filter((row) => !isRight(row))).toEqual([]);
+});
+
+it.each([1, 2, 3])('changes no measure of the generated scenario %d with a harmless step', async (seed) => {
+  const comparisons = new Comparisons();
+  await checkRelations(seed, folder, comparisons);
+  expect(comparisons.differences).toEqual([]);
+  expect(comparisons.count).toBeGreaterThan(30);
 });

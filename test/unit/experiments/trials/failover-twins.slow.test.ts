@@ -9,7 +9,7 @@ import { readMeasuresFromTrace } from '../../../../src-main/experiments/measures
 import { LATENCY_MEASURES } from '../../../../src-main/experiments/measures/latency-measures.ts';
 import { readBacklog } from '../../../../src-main/experiments/measures/load-values.ts';
 import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
-import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
+import type { MeasuredValue } from '../../../../src-main/experiments/measures/measured-value.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { ElectionTableWriter } from '../../../../src-main/trace/recorder/election-rows.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
+import type { MeasuredValue } from '../../../../src-main/experiments/measures/measured-value.ts';
 import { MeasureCollector } from '../../../../src-main/experiments/measures/measures.ts';
 import { readEventsOfKinds } from '../../../../src-main/trace/reader/rows.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
+import type { MeasuredValue } from '../../../../src-main/experiments/measures/measured-value.ts';
 import { BaselineGridPointTrials } from '../../../../src-main/experiments/trials/comparison.ts';
 import { summarizeGridPoint } from '../../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
