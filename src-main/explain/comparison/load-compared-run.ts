@@ -70,7 +70,7 @@ export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows):
     setup,
     elections,
     leaderless: omitSetup(periods, setup),
-    outages: window.opening === 'kept' ? omitSetup(rows, setup) : cutToWindow(rows, window),
+    outages: info.forgotten.length > 0 ? omitSetup(rows, setup) : cutToWindow(rows, window),
     faults,
     figures,
     clients,

@@ -40,7 +40,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     keyMoments: [{}],
     backlog: [{}],
     casMismatches: [{}],
-    writeLatency: [{}],
+    clientMeasures: [{}, { ranges: [{ fromNs: 0, toNs: 1e9 }] }],
     groups: [{}],
     leaderless: [{}],
     outages: [{}],

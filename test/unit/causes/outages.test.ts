@@ -88,7 +88,7 @@ describe('an outage', () => {
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.outcome).toBe('The cluster recovered, and n2 was the leader at the end.');
     expect(summary.headline).toMatch(
-      /^Clients waited 7\.\d+ s, and the Raft cluster had no working leader for /,
+      /^Clients waited up to 7\.\d+ s, and the Raft cluster had no working leader for /,
     );
   });
 
@@ -338,8 +338,10 @@ describe('the measure unavailable', () => {
     );
     const { unavailable } = (await runSimulatedTrial(experiment, { point: 0, number: 1 })).readings;
     expect(requiresTrace(experiment.measures)).toBe(false);
-    expect(unavailable).toBeGreaterThanOrEqual(least);
-    expect(unavailable).toBeLessThanOrEqual(most);
+    // The outages that last until the end of the trial are lower bounds.
+    const ms = least > 5_000 ? unavailable.atLeast : unavailable;
+    expect(ms).toBeGreaterThanOrEqual(least);
+    expect(ms).toBeLessThanOrEqual(most);
   });
 });
 

@@ -15,7 +15,7 @@ function run(cluster: object, steps: object[], fields: object = {}) {
       ...(await loadSummary(ask, null)),
       elections,
       outagesMs: outages.map(({ fromNs, toNs }) => (toNs === null ? null : (toNs - fromNs) / 1e6)),
-      longestWait: (await ask('keyMoments', {})).unanswered,
+      longestWait: (await ask('clientMeasures', {})).longestWait,
       labels: await loadClientWaits(ask, buckets, elections),
     };
   });
@@ -39,7 +39,7 @@ describe('Multi-Paxos', () => {
     ];
     const { elections, outagesMs, headline } = await run(PAXOS, steps);
     expect(outagesMs).toEqual([(elections[1]!.electedNs - elections[1]!.startedNs) / 1e6]);
-    expect(headline).toMatch(/^Clients waited 2\.0\d s, and .* for \d{3} ms, because n1 was isolated$/);
+    expect(headline).toMatch(/^Clients waited up to 3\.00 s, and .* for \d{3} ms, because n1 was isolated$/);
   });
 
   it('ends an outage when an idle leader has its quorum again', async () => {
@@ -94,9 +94,9 @@ describe('basic Paxos', () => {
     const restarts = [{ kill: 'n2' }, { kill: 'n3' }, { after: '500ms', restart: 'n2' }, { restart: 'n3' }];
     const steps = [...restarts, put('n2'), { isolate: 'n1' }, strand('n1'), { after: '3s', ...END }];
     const { outagesMs, outcome } = await run(BASIC, steps);
-    expect(outagesMs).toEqual([]);
+    expect(outagesMs).toEqual([expect.closeTo(500)]);
     expect(outcome).toMatch(
-      /clients waited 2\.0\d s from .* because n1 was isolated, but the other nodes had no outage/,
+      /clients waited at least 2\.0\d s from .* because n1 was isolated, but the other nodes had no outage/,
     );
   });
 

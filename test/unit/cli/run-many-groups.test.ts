@@ -17,6 +17,7 @@ import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenar
 import { loadBuiltInScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 import { summarizeRun } from '../../../src-main/api/run-summary.ts';
 import { withTrace } from '../exchange/exchange-helpers.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-groups-'));
@@ -124,7 +125,8 @@ describe('an experiment with many groups', () => {
     expect((await runSimulatedTrial(experiment, { point: 0, number: 1 })).readings['unavailableShare']).toBe(
       100,
     );
-    expect((await runSimulatedTrial(experiment, { point: 1, number: 1 })).readings).toEqual({
+    expect((await runSimulatedTrial(experiment, { point: 1, number: 1 })).readings).toMatchObject({
+      measuredWrites: result.measured.writes,
       loadPerSecond: 10,
       lastRecovery: groups?.lastRecoveryMs,
       unavailableShare: 100 * (groups?.unavailableShareMax ?? 0),
@@ -158,8 +160,8 @@ describe('an experiment with many groups', () => {
       lead(1, 130, 'n1'),
     ];
     const overview = { selected: 0, nodes: ['n1'], groups, changes, nodeChanges: [], endNs: 500e6 };
-    expect(computeGroupMeasures(overview, { messages: 40 })).toEqual({
-      unavailable: 400,
+    expect(computeGroupMeasures(overview, { messages: 40 }, measureCalls([], 500).window)).toEqual({
+      unavailable: { atLeast: 400 },
       endsInOutage: 1,
       unavailableShare: 75,
       affectedRanges: 3,

@@ -5,6 +5,7 @@ import { getQuantileForZScore } from '../../../src-main/trace/model/faults/distr
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { evaluateExpectation } from '../../../src-main/scenarios/expectations.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 const create = (flags = {}) => createTestScenario(flags, 'raft.py').scenario;
 
@@ -85,7 +86,13 @@ describe('the expectation acknowledged', () => {
     ['90.1%', false],
   ])('with %s is %s for 9 of 10 operations', (acknowledged, met) => {
     const operations = { invoked: 10, acknowledged: 9 };
-    expect(evaluateExpectation({ acknowledged }, { operations })).toMatchObject({ met, measured: '9 of 10' });
+    const clients = measureCalls(
+      Array.from({ length: 10 }, (_, at) => ({ dueMs: at, tookMs: 1, isAnswered: at > 0 })),
+    );
+    expect(evaluateExpectation({ acknowledged }, { operations, clients })).toMatchObject({
+      met,
+      measured: '9 of 10',
+    });
   });
 });
 

@@ -40,9 +40,19 @@ describe('a copy of one time range', () => {
       trace.query('events', { ...range, limit: 5_000 }),
       trace.query('messages', { ...range, limit: 5_000, heartbeats: true }),
       trace.query('operations', { ...range, limit: 5_000 }),
-      ...(['elections', 'leaderless', 'faults', 'totals'] as const).map((name) => trace.query(name, {})),
+      // The wait of a failover needs its operations.
+      trace.query('elections', {}).elections.map(({ downtimeMs: _, ...row }) => row),
+      ...(['leaderless', 'faults', 'totals'] as const).map((name) => trace.query(name, {})),
     ];
     expect(withTrace(copy, ask)).toEqual(withTrace(run, ask));
+  });
+
+  it('measures its clients in the range', () => {
+    const { window, writes } = withTrace(copy, (trace) => trace.query('clientMeasures', {}));
+    expect(window).toMatchObject({ ...range, opening: 'kept' });
+    expect(writes).toEqual(
+      withTrace(run, (trace) => trace.query('clientMeasures', { ranges: [range] }).writes),
+    );
   });
 
   it('has only unknown verdicts', async () => {

@@ -27,7 +27,7 @@ const MEASURES = {
   election: { title: 'Election', unit: 'ms' },
   leaderChanges: { title: 'Leader changes', unit: 'count' },
   unavailable: { title: 'Outages', unit: 'ms' },
-  writeLatency: { title: 'Latency', unit: 'ms', latency: { of: 'write', omitsUnanswered: false } },
+  writeLatency: { title: 'Latency', unit: 'ms', latency: { of: 'write' } },
 } as const;
 
 /**

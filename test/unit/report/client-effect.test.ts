@@ -9,7 +9,7 @@ const OWN = 'no reply from n1 within 7000 ms';
 const explain = (errors, untilNs = 8e9) =>
   explainLongWait(
     () => Promise.resolve({ operations: errors.map((error) => ({ error })) }),
-    { unanswered: { fromNs: 1e9, toNs: untilNs } },
+    { longestWait: { fromNs: 1e9, toNs: untilNs } },
     2.4e9,
     { coverage: FULL_COVERAGE },
   );

@@ -67,7 +67,7 @@ describe('the sentence of a comparison', () => {
     const stranded = [put('red'), { isolate: 'n1' }, put('blue', { node: 'n1', only: true }), END];
     const waiting = await simulate(stranded, { cluster: { nodes: 3, protocol: 'basic-paxos' } });
     expect(say(waiting, crash)).toMatch(
-      /^Clients waited up to 2\.0\d s in A and \d+ ms in B; B had an outage of/,
+      /^The longest wait was at least 2\.0\d s in A and \d+ ms in B; B had an outage of/,
     );
   });
 
@@ -116,14 +116,14 @@ describe('the outages of a compared run', () => {
 
   it('leave out the choice of the first leader, but not a later transfer', async () => {
     const node = calm.elections[0]?.leader === 'n1' ? 'n2' : 'n1';
-    const prepared = await simulate([{ transfer: node }, END], LOAD);
+    const prepared = await simulate([{ transfer: node }, LOAD, { after: '1s', end: 'run' }]);
     expect(prepared.stored.outages).toHaveLength(1);
     expect(prepared).toMatchObject({ outages: [], leaderless: [], elections: { length: 1 } });
     expect(listComparisonNotes(calm, prepared)[0]).toMatch(/^Setting up the leader took .* in B,/);
     const [costs] = buildMetricsTable(calm, prepared);
-    expect(costs?.rows.find(({ name }) => name === 'clients waited at the failover')?.b).toBeNull();
+    expect(costs?.rows.find(({ name }) => name === 'election messages at the failover')?.b).toBeNull();
     const cluster = { nodes: 3, protocol: 'paxos' };
-    const paxos = await simulate([{ campaign: node, refused: 'allowed' }, END], { ...LOAD, cluster });
+    const paxos = await simulate([{ campaign: node }, LOAD, { after: '1s', end: 'run' }], { cluster });
     expect(paxos).toMatchObject({ outages: [], setup: { length: 1 } });
     const planned = await simulate([{ after: '1s', transfer: node }, END], LOAD);
     expect(planned).toMatchObject({ outages: { length: 1 }, setup: [] });
@@ -150,11 +150,11 @@ describe('the time that clients waited at a failover', () => {
       END,
     ]);
     expect(late.elections).toHaveLength(2);
-    expect([late.costs.downtimeMs, late.elections[1]?.downtimeMs]).toEqual([null, null]);
+    expect(late.elections[1]?.downtimeMs).toBeNull();
   });
 
-  it('is that of the election under load', () => {
-    expect(crash.costs.downtimeMs).toBeGreaterThan(100);
-    expect(crash.costs.downtimeMs).toBe(crash.stored.elections[1]?.downtimeMs);
+  it('is the longest wait of the run under load', () => {
+    expect(crash.elections[1]?.downtimeMs).toBeGreaterThan(100);
+    expect(crash.elections[1]?.downtimeMs).toBe(crash.clients.longestWait.waitedNs / 1e6);
   });
 });

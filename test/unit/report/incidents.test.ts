@@ -28,10 +28,10 @@ describe('the incidents of a lab run', () => {
       { after: '1s', restart: 'killed' },
     );
     const [first, second] = withTrace(file, (trace) => trace.query('elections', {}).elections);
-    const { unanswered } = withTrace(file, (trace) => trace.query('keyMoments', {}));
-    if (!first || !second || !unanswered) throw new Error('The run has no failover.');
+    const { longestWait } = withTrace(file, (trace) => trace.query('clientMeasures', {}));
+    if (!first || !second || !longestWait) throw new Error('The run has no failover.');
     const leaderlessNs = (second.firstCommitNs ?? NaN) - second.startedNs;
-    const waitNs = unanswered.toNs - unanswered.fromNs;
+    const waitNs = longestWait.toNs - longestWait.fromNs;
     expect(incidents).toMatchObject([
       {
         lostLeader: first.leader,

@@ -12,7 +12,9 @@ it.each([1, 2, 3])('gives one duration for one failover (seed %i)', async (seed)
     ],
   };
   const { headline, outcome, summary, incidents } = (await diagnoseScenario(scenario, seed)).summary;
-  const shown = [headline, outcome, summary, incidents.map(({ row, effect }) => [row, effect])];
+  // The last sentence about the clients labels each of its numbers.
+  const prose = summary.filter((sentence) => !sentence.startsWith('Write latency:'));
+  const shown = [headline, outcome, prose, incidents.map(({ row, effect }) => [row, effect])];
   expect([...new Set(JSON.stringify(shown).match(/[\d.]+ ms/g))]).toHaveLength(1);
 });
 

@@ -39,11 +39,11 @@ class Run {
 
   /**
    * The steps of the generated scenario, without the initial leadership transfer that reproduces the run's
-   * first leader.
+   * first leader, and without the start of the measurement.
    */
   get steps(): readonly object[] {
     const { steps } = parseScenario('again.yaml', this.text);
-    return steps[0]?.transfer === undefined ? steps : steps.slice(1);
+    return steps.filter((step, at) => step.measure === undefined && (at > 0 || step.transfer === undefined));
   }
 }
 
@@ -280,5 +280,13 @@ describe('a scenario generated from a run', () => {
     const { cluster, steps } = parseScenario('again.yaml', run.text);
     expect(cluster.awaitLeader).toBe(false);
     expect(steps[0]).toMatchObject({ at: 0, campaign: 'n2' });
+  });
+});
+
+it('measures the repetition of a run that was driven by hand whole, as that run is measured', () => {
+  const run = begun();
+  run.begin('f1', 'kill', 1, run.ask({ kind: 'kill', node: 'n1' }, 1));
+  expect(parseScenario('again.yaml', run.text).steps.find(({ transfer }) => !transfer)).toEqual({
+    measure: 'start',
   });
 });

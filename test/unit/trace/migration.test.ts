@@ -275,7 +275,7 @@ it.each(['v10-slow-disk.qlab.gz', 'v11.qlab.gz'])(
     expect(trace.query('outages', {}).outages).toEqual([
       { kind: 'leaderless', fromNs: 6_285_148_398, toNs: null },
     ]);
-    expect(startsNs.slice(1)).toEqual(Array(4).fill(6_285_148_398));
+    expect(startsNs.slice(1)).toEqual(Array(3).fill(6_285_148_398));
     trace.close();
   },
 );

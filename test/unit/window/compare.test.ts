@@ -44,6 +44,7 @@ import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
 import { getImportFormatCoverage } from '../../../src-main/trace/model/coverage/format-coverage.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 function election(number: number, changes: Partial<ElectionRow> = {}): ElectionRow {
   return {
@@ -172,7 +173,7 @@ describe('the table of metrics', () => {
     faults: [],
     outages: [],
     figures: { termMax: 3, messages: [], operations: [], ...figures },
-    unanswered: null,
+    clients: measureCalls(),
     costs: null,
   });
   const rows = (a: RunMetricsInput, b: RunMetricsInput, title: RegExp): Record<string, MetricRow> =>
@@ -196,20 +197,22 @@ describe('the table of metrics', () => {
     expect(shown(/^Operations$/, 'acknowledged')).toEqual(['0', 'unknown', '–']);
   });
 
-  it('shows the longest client downtime of the whole run, not that of an election', () => {
-    const unanswered = { fromNs: 1e9, toNs: 2.498e9, waitedNs: 1.498e9, operation: null };
-    const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
-    const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
-    expect(rows(a, windowsOnly, /./)['longest time that clients waited']).toMatchObject({
+  it('shows the longest wait of the measured time, not that of an election, and marks a lower bound', () => {
+    const a = {
+      ...run([election(1, { downtimeMs: 400 })]),
+      clients: measureCalls([{ dueMs: 0, tookMs: 1_498 }]),
+    };
+    const b = { ...a, clients: measureCalls([{ dueMs: 9_000, tookMs: Infinity }]) };
+    expect(rows(a, b, /./)['longest wait of a client']).toMatchObject({
       a: 1_498,
-      b: null,
-      certainty: { a: 'exact', b: 'unknown' },
+      b: 1_000,
+      certainty: { a: 'exact', b: 'at-least' },
     });
   });
 
   it('leads with the main results, and stresses only large differences', () => {
     const acknowledged = (count: number) => ({
-      operations: [{ outcome: 'ok', count, p50Ms: 2, p99Ms: 3 } as const],
+      operations: [{ outcome: 'ok', count } as const],
     });
     const a = run([election(1), election(2, { previousLeader: 'n1' })], acknowledged(100));
     const b = run([election(1)], acknowledged(110));
@@ -227,18 +230,18 @@ describe('the table of metrics', () => {
   });
 
   it('leads with an outage, and adds the wait of clients only if it differs much', () => {
-    const calm = run([], { operations: [{ outcome: 'ok', count: 344, p50Ms: 2, p99Ms: 3 }] });
+    const calm = run([], { operations: [{ outcome: 'ok', count: 344 }] });
     const outages = [{ fromNs: 0, toNs: 291e6 }] as unknown as RunMetricsInput['outages'];
     const compare = (waitNs: number): string[] => {
       const crashed = {
         ...calm,
         outages,
-        unanswered: { fromNs: 0, toNs: waitNs, waitedNs: waitNs, operation: null },
+        clients: measureCalls([{ dueMs: 0, tookMs: waitNs / 1e6 }]),
       };
       return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
     };
     expect(compare(336e6)).toEqual(['Longest outage: 291 ms, 0 ms', 'New elections: 0, 0']);
-    expect(compare(3e9).at(-1)).toBe('Longest time that clients waited: 3.00 s, –');
+    expect(compare(3e9).at(-1)).toBe('Longest wait: 3.00 s, –');
   });
 
   it('tells a re-election from a new leader, and does not lead with an election of the setup', () => {
@@ -263,7 +266,7 @@ describe('the table of metrics', () => {
     const a = run([election(1), election(2, { detectionMs: 150, downtimeMs: 400, previousLeader: 'n1' })]);
     const b = run([election(1, { detectionMs: 80 })]);
     expect(rows(a, b, /^Election 1/)['detection']).toMatchObject({ a: 100, b: 80 });
-    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['clients waited']).toMatchObject({
+    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['longest wait']).toMatchObject({
       a: 400,
       b: null,
     });
@@ -286,7 +289,6 @@ describe('the table of metrics', () => {
       bytes: 379.7,
       syncs: 3,
       roundTrips: 1,
-      downtimeMs: 188.9,
       changeMessages: 3,
       changeBytes: 192,
       slotsRecovered: 0,
@@ -307,7 +309,6 @@ describe('the table of metrics', () => {
     ]);
     expect(texts).toContainEqual(['messages per command', '4', '3.99']);
     expect(texts).toContainEqual(['bytes per command', '380', '380']);
-    expect(texts).toContainEqual(['clients waited at the failover, ms', '189', '189']);
     expect(texts).toContainEqual(['slots recovered', '0', '2']);
     expect(Object.keys(rows(raft, paxos, /^Run$/))).not.toContain('highest term');
     expect(rows(paxos, paxos, /^Run$/)['highest round']).toMatchObject({ a: 5 });

@@ -15,6 +15,7 @@ import type {
 import { provideBridge } from '../../../src-renderer/stores/bridge.ts';
 import type { ConnectionState, BackendConnection } from '../../../src-renderer/bridge/connection.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 export const RUN = '0199a0b2-7c1e-7000-8000-000000000001';
 export const OTHER_RUN = '0199a0b2-7c1e-7000-8000-000000000002';
@@ -165,10 +166,10 @@ export class FakeLab implements BackendConnection {
     this.onQuery('outages', () => ({ outages: [] }));
     this.onQuery('catchUps', () => ({ catchUps: [] }));
     this.onQuery('keyMoments', () => ({
-      unanswered: null,
       firstFinding: null,
       upNs: 0,
     }));
+    this.onQuery('clientMeasures', () => ({ ...measureCalls(), typicalWrite: null }));
     this.onQuery('faults', () => ({ faults: [] }));
     this.onQuery('marks', () => ({ marks: [] }));
     this.onQuery('findings', () => ({ findings: [] }));

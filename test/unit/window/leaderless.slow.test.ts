@@ -24,6 +24,7 @@ import {
   formatQuorumLossDuration,
 } from '../../../src-main/explain/wording/election-times.ts';
 import { sized } from '../../support/full-size.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'leaderless-everywhere-'))));
@@ -110,7 +111,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
     setup: [],
     faults: [],
     figures,
-    unanswered: null,
+    clients: measureCalls(),
     costs: null,
   };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);

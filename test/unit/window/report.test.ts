@@ -18,6 +18,7 @@ import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
 import { getImportFormatCoverage } from '../../../src-main/trace/model/coverage/format-coverage.ts';
 import { listFacts } from '../../support/facts.ts';
+import { measureCalls } from '../../support/create-client-log.ts';
 
 const HOSTILE = `</title><script>alert(1)</script><img src=x onerror="alert(2)">'"&\u202egnp`;
 const PICTURE = { svg: '<svg/>', widthPx: 8, heightPx: 4, text: 'the Timeline' };
@@ -89,13 +90,13 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     leaderless: { leaderless: [] },
     outages: { outages: [] },
     electionRounds: null,
-    keyMoments: { unanswered: null },
+    clientMeasures: measureCalls(),
     writeTimings: { timings: [] },
     backlog: { backlog: null },
     catchUps: { catchUps: [] },
     fates: { isFinal: true, writes: [], staleReads: [] },
     fateCounts: { counts: { committed: 6, removed: 0, unknown: 0 }, unacknowledged: 0 },
-    clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
+    clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, longestWait: null },
     events: { events: [] },
     totals: {
       messages: { sent: 10, delivered: 8, dropped: 2 },

@@ -52,8 +52,8 @@ export function toMeasuredTime({ window, writes, reads }: WindowMeasures): Measu
 interface RecordLimits {
   /** True if the record has only some of the workload's operations, as the trace of one of many groups does. */
   readonly isPartial?: boolean;
-  /** The operations before this time may have been discarded. */
-  readonly keptNs?: Nanoseconds;
+  /** The operations outside this time may have been discarded. */
+  readonly kept?: TimeInterval;
 }
 
 /** Create a new meter when the record has changed. */
@@ -68,13 +68,15 @@ export class ClientMeter {
   constructor(
     { operations, history }: ClientRecord,
     endNs: Nanoseconds,
-    { isPartial, keptNs = 0 }: RecordLimits = {},
+    { isPartial, kept = { fromNs: 0, toNs: endNs } }: RecordLimits = {},
   ) {
-    const workloads = history.listWorkloads(keptNs, endNs);
+    const workloads = history.listWorkloads(kept.fromNs, endNs);
     const allNs = operations.length > 0 ? [{ fromNs: operations.getInvokedNs(0), toNs: endNs }] : [];
     this.#operations = operations;
     this.#waits = new WaitFinder(operations, endNs);
-    this.#unsent = isPartial ? [] : workloads.flatMap((period) => listUnsentOperations(operations, period));
+    this.#unsent = workloads
+      .filter(({ toNs }) => !isPartial && toNs <= kept.toNs)
+      .flatMap((period) => listUnsentOperations(operations, period));
     this.#active = workloads.length > 0 ? workloads : allNs;
     this.#isOver = history.end !== undefined;
   }

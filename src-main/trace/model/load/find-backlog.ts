@@ -5,6 +5,7 @@ import type { WorkloadPeriod } from './command-history.ts';
 import type { MeasuredWindow } from './measured-window.ts';
 import type { ClientRecord } from './client-record.ts';
 import type { OperationTable, TimedOperation } from './operation-table.ts';
+import type { TimeInterval } from '../time-intervals.ts';
 
 /** A queue that has lasted this long is not jitter. */
 const LASTING_NS = 1e9;
@@ -13,15 +14,18 @@ const GAIN_MIN = 0.02;
 /** A smaller fall from the longest wait can be jitter. */
 const PEAK_SHARE_MAX = 0.9;
 
-/** Returns the worst backlog among the workloads that were running in a time range. No operation before `keptNs` is known. */
+/** Returns the worst backlog among the workloads that were running in a time range. No operation outside `kept` is known. */
 export function findWorstBacklog(
   { operations, history }: ClientRecord,
   { fromNs, toNs, endNs }: Pick<MeasuredWindow, 'fromNs' | 'toNs' | 'endNs'>,
-  keptNs: Nanoseconds = 0,
+  kept: TimeInterval = { fromNs: 0, toNs: endNs },
 ): Backlog | undefined {
   const periods = history
-    .listWorkloads(keptNs, endNs)
-    .filter((period) => period.perSecond > 0 && period.toNs > fromNs && period.fromNs < toNs);
+    .listWorkloads(kept.fromNs, endNs)
+    .filter(
+      (period) =>
+        period.perSecond > 0 && period.toNs > fromNs && period.fromNs < toNs && period.toNs <= kept.toNs,
+    );
   return selectWorstBacklog(
     periods.map((period) => findBacklog(period, listSent(operations, period), history.faultsNs.at(-1) ?? 0)),
   );

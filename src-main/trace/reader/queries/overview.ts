@@ -82,7 +82,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     coverage: trace.coverage,
     ...(isUserProgram(system) && !hasRaftEvents(trace) && { hasNoRaft: true as const }),
     ...(hasOutdatedElections(trace.database) && { hasOutdatedElections: true as const }),
-    forgotten: forgotten(trace),
+    forgotten: listDiscardedRanges(trace),
     ...(sleeps.length > 0 && { sleeps }),
     forkedFrom: forkedFrom(trace),
     ...readStartSettings(trace),
@@ -99,7 +99,7 @@ function hasRaftEvents(trace: QueryableTrace): boolean {
   );
 }
 
-function forgotten(trace: QueryableTrace): TimeInterval[] {
+export function listDiscardedRanges(trace: QueryableTrace): TimeInterval[] {
   return trace
     .statement(
       `SELECT body ->> '$.fromNs' AS fromNs, body ->> '$.toNs' AS toNs FROM event INDEXED BY event_by_kind

@@ -1,16 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { OpenLoopScheduler } from '../../../../src-main/node/client/open-loop-scheduler.ts';
 import { VirtualTimeline } from '../../../../src-main/simulation/engine/timeline.ts';
-import { findBacklog } from '../../../../src-main/trace/model/load/find-backlog.ts';
-import { LatencySample } from '../../../../src-main/trace/model/load/latency.ts';
+import { findWorstBacklog } from '../../../../src-main/trace/model/load/find-backlog.ts';
 import { adviseOnOverload, describeBacklog } from '../../../../src-main/trace/wording/describe-load.ts';
+import { createClientLog } from '../../../support/create-client-log.ts';
 
 const MS = 1e6;
 
 /** Runs the lab's scheduler against a server whose answer to an operation sent at `atMs` takes `answerMs(atMs)`. */
 function runLoad(clients, perSecond, forMs, answerMs) {
   const timeline = new VirtualTimeline();
-  const operations = [];
+  const log = createClientLog(
+    [],
+    [
+      [0, { kind: 'workload', clients, perSecond }],
+      [forMs, { kind: 'end' }],
+    ],
+  );
   const clock = { nowNs: () => timeline.nowNs, at: (atNs, task) => timeline.at(atNs, task) };
   const scheduler = new OpenLoopScheduler(
     perSecond,
@@ -19,20 +25,19 @@ function runLoad(clients, perSecond, forMs, answerMs) {
     (client, queuedNs) => {
       const invokedNs = timeline.nowNs;
       const endedNs = invokedNs + Math.round(answerMs(invokedNs / MS) * MS);
-      operations.push({ ...createOperation(0, 0), invokedNs, queuedNs, endedNs });
+      log.operations.end(
+        log.operations.add(invokedNs - queuedNs, invokedNs, false, true),
+        endedNs,
+        true,
+        true,
+      );
       timeline.at(endedNs, () => scheduler.join(client));
     },
   );
   for (let client = 1; client <= clients; client++) scheduler.join(client);
   while (timeline.next(forMs * MS));
-  const period = { fromNs: 0, toNs: forMs * MS, clients, perSecond };
-  const backlog = findBacklog(period, operations, 0);
-  return { backlog, median: new LatencySample(operations, period).getPercentile(0.5, backlog) };
-}
-
-function createOperation(atMs, tookMs, isAnswered = true) {
-  const times = { invokedNs: atMs * MS, queuedNs: null, endedNs: (atMs + tookMs) * MS };
-  return { id: `c1/${atMs}`, isRead: false, ...times, isAnswered, isAcknowledged: isAnswered };
+  const { window, writes } = log.measure([], forMs * MS);
+  return { backlog: findWorstBacklog(log, window), median: writes.p50 };
 }
 
 /** Answers in 2 ms, but not between the two times. */
@@ -52,7 +57,6 @@ describe('the backlog of a workload', () => {
     expect(backlog).toMatchObject({ trend: 'saturated', due: 1_000, sent: 535 });
     expect(backlog.reachedPerSecond).toBeCloseTo(8 / 0.301, 0);
     expect(median.isLowerBound).toBe(true);
-    expect(median.ns - median.operation.queuedNs).toBe(301 * MS);
     expect(describeBacklog(backlog, true)).toBe(
       '465 of 1,000 operations were due but never sent. Only 535 were sent. All 8 clients were busy, and reached 26 per second. Set workload.clients to 32. If the rate does not rise, the cluster is the limit.',
     );
@@ -108,40 +112,5 @@ describe('the backlog of a workload', () => {
       /^The lab cannot generate this load: at this latency it needs at least 4\d\d clients/,
     );
     expect(adviseOnOverload(runLoad(8, 50, 5_000, () => 301).backlog, false)).toContain('or this machine');
-  });
-});
-
-describe('an operation without an answer', () => {
-  const answered = [10, 20, 30, 40].map((tookMs, at) => createOperation(100 * at, tookMs));
-  const getPercentile = (unanswered, share) =>
-    new LatencySample([...answered, ...unanswered], { fromNs: 0, toNs: 10_000 * MS }).getPercentile(share);
-
-  it('ranks as the slowest, even if it was refused at once', () => {
-    const refused = [createOperation(500, 1, false), createOperation(600, 1, false)];
-    expect(getPercentile([], 0.5)).toMatchObject({ ns: 20 * MS, isLowerBound: false });
-    expect(getPercentile(refused, 0.5)).toMatchObject({ ns: 30 * MS, isLowerBound: false });
-    expect(getPercentile(refused, 0.99)).toEqual({ ns: 40 * MS, isLowerBound: true });
-  });
-
-  it('is not one that was in flight at the end, and only slightly slower than the others', () => {
-    expect(getPercentile([createOperation(9_955, 50)], 0.99)).toMatchObject({
-      ns: 40 * MS,
-      isLowerBound: false,
-    });
-  });
-
-  it('is one that hung at the end, even if the shutdown answered it', () => {
-    expect(getPercentile([createOperation(9_955, 500)], 0.99)).toEqual({ ns: 45 * MS, isLowerBound: true });
-    expect(getPercentile([createOperation(9_000, 1_001)], 0.99)).toEqual({
-      ns: 1_000 * MS,
-      isLowerBound: true,
-    });
-  });
-
-  it('gives its wait as a lower bound', () => {
-    expect(getPercentile([createOperation(500, 5_000, false)], 0.99)).toEqual({
-      ns: 5_000 * MS,
-      isLowerBound: true,
-    });
   });
 });

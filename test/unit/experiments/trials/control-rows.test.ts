@@ -32,12 +32,12 @@ function createEventGrid(events: object, measures: string[]): object {
 it.each([{ wait: '0ms' }, { isolate: '0 followers' }, { repeat: { times: 0, steps: [{ kill: 'leader' }] } }])(
   'accepts the row %j only beside a row that gives the measure',
   async (nothing) => {
-    const experiment = parse(createEventGrid({ nothing, killed: { kill: 'leader' } }, ['downtime']));
+    const experiment = parse(createEventGrid({ nothing, killed: { kill: 'leader' } }, ['leaderless']));
     const [control, killed] = await runRows(experiment);
-    expect(control).toMatchObject({ failure: null, readings: { downtime: null } });
-    expect(killed?.readings['downtime']).toBeGreaterThan(100);
-    expect(() => parse(createEventGrid({ nothing }, ['downtime']))).toThrow(
-      'cannot produce the measure downtime',
+    expect(control).toMatchObject({ failure: null, readings: { leaderless: null } });
+    expect(killed?.readings['leaderless']).toBeGreaterThan(100);
+    expect(() => parse(createEventGrid({ nothing }, ['leaderless']))).toThrow(
+      'cannot produce the measure leaderless',
     );
   },
 );

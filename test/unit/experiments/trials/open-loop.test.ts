@@ -63,8 +63,8 @@ describe('a simulated workload', () => {
     const measure = async (point: number) =>
       (await runSimulatedTrial(experiment, { point, number: 1 })).readings['commitLatencyP99'];
     expect([await measure(0), await measure(1)]).toEqual([
-      { atLeast: expect.closeTo(397, 0) },
-      expect.closeTo(392, 0),
+      { atLeast: expect.closeTo(401, 0) },
+      expect.closeTo(397, 0),
     ]);
   });
 

@@ -106,7 +106,9 @@ describe('leaderChanges', () => {
   it('is 0 if the leader stays, and counts each new leader', async () => {
     expect(await measure('leaderChanges', scenarioOf({ kill: 'n2' }))).toBe(0);
     expect(await measure('leaderChanges', scenarioOf({ kill: 'n1' }))).toBe(1);
-    expect(await measure('leaderChanges', scenarioOf({ transfer: 'n2' }, { kill: 'n2' }))).toBe(2);
+    expect(
+      await measure('leaderChanges', scenarioOf({ measure: 'start' }, { transfer: 'n2' }, { kill: 'n2' })),
+    ).toBe(2);
   });
 
   it('counts a node that is elected again in a higher term', async () => {

@@ -101,13 +101,16 @@ it('gives no verdict if the runs of a change fail', async () => {
 });
 
 it('does not call a setting fast because it answers fewer writes', async () => {
-  const writes = (commitLatencyP99: number, unansweredShare: number) => (trial: TrialResult) => ({
+  const writes = (commitLatencyP99: object | number, unansweredShare: number) => (trial: TrialResult) => ({
     ...trial,
     readings: { unavailable: 0, commitLatencyP99, unansweredShare },
   });
-  const outcomes = { baseline: writes(200, 0), custom: writes(5, 0.5) };
+  const outcomes = { baseline: writes(200, 0), custom: writes({ atLeast: 5 }, 0.5) };
   const result = await answer(createModel({ isSlowdown: true }), outcomes, { nodes: 5 });
-  expect([result.measure.id, result.changes[0]?.verdict]).toEqual(['write-latency', 'hurts']);
+  expect([result.measure.id, result.changes[0]?.verdictText]).toEqual([
+    'write-latency',
+    'Not compared: runs did not recover',
+  ]);
 });
 
 it('offers only the multipliers that the system has', async () => {

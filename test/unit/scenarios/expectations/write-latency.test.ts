@@ -6,18 +6,25 @@ import {
 } from '../../../../src-main/scenarios/expectations.ts';
 import { expectationSchema } from '../../../../src-main/scenarios/language/expectation.ts';
 import { MS } from '../../trace/sample-run.ts';
+import { ClientMeter } from '../../../../src-main/trace/model/load/client-meter.ts';
+import { createClientLog, measureCalls } from '../../../support/create-client-log.ts';
 
-/** Evaluates an expectation for a run whose fault `slow` lasts from 1 to 2 s. */
-function evaluate(expectation: object, audit: object) {
+/** Evaluates an expectation for a run whose fault `slow` lasts from 1 to 2 s. Without writes, they were discarded. */
+function evaluate(expectation: object, { writes, ...audit }: { writes?: object[] }) {
+  const meter = new ClientMeter(createClientLog(writes ?? [], [[9_000, { kind: 'end' }]]), 9_000 * MS);
+  const slow = { fromNs: 1_000 * MS, toNs: 2_000 * MS };
   return evaluateExpectation(expectationSchema.parse(expectation), {
-    faults: [{ id: 'f1', fromNs: 1_000 * MS, toNs: 2_000 * MS }],
+    faults: [{ id: 'f1', ...slow }],
     named: { slow: ['f1'] },
     audit,
+    clients: measureCalls(writes),
+    clientsDuring: new Map([['slow', meter.measure([slow])]]),
+    isDiscarded: writes === undefined,
   } as unknown as FinishedRunObservations);
 }
 
-function createWrite(atMs: number, waitedMs: number, isAnswered = true) {
-  return { fromNs: atMs * MS, toNs: (atMs + waitedMs) * MS, isAnswered };
+function createWrite(dueMs: number, tookMs: number, isAnswered = true) {
+  return { dueMs, tookMs, isAnswered };
 }
 
 const WRITES = [createWrite(0, 5), createWrite(10, 7), createWrite(20, 6), createWrite(1_900, 3_000)];

@@ -3,6 +3,7 @@ import { FailoverMetricsCollector } from '../../../../src-main/experiments/measu
 import { AvailabilityTracker } from '../../../../src-main/trace/model/elections/availability-tracker.ts';
 import type { EventPayload, TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../../../../src-main/trace/model/queries/rows.ts';
+import { measureCalls } from '../../../support/create-client-log.ts';
 
 type Happening = [ms: number, source: string, payload: EventPayload];
 
@@ -169,7 +170,6 @@ describe('an election', () => {
       detectionMs: 100,
       campaignMs: 130,
       firstCommitMs: 20,
-      downtimeMs: 280,
       splitVotes: 1,
       candidates: ['n2', 'n3'],
       voters: ['n2', 'n3'],
@@ -199,7 +199,7 @@ describe('an election', () => {
       wins(430, 'n3', 4),
       campaigns(900, 'n4', 2),
     );
-    expect(collector.read(1e9).termsWithoutLeader).toBe(1);
+    expect(collector.read(measureCalls([], 1_000).window).termsWithoutLeader).toBe(1);
   });
 
   it('counts a split vote for a term with two candidates and no winner, but not for a lone candidate', () => {
@@ -256,21 +256,6 @@ describe('an election', () => {
     );
     expect(second).toMatchObject({ firstCommitNs: null, firstCommitMs: null });
     expect(third).toMatchObject({ previousLeader: 'n2', lostNs: 320e6, firstCommitNs: null });
-  });
-
-  it('has no downtime until an operation is acknowledged after it', () => {
-    const lost = [
-      ...first,
-      acknowledged(150),
-      invoked(150, 315),
-      dies(200, 'n1'),
-      campaigns(300, 'n2', 2),
-      wins(310, 'n2', 2),
-      commits(320, 'n2', 2),
-    ];
-    expect(detect(...lost)[1]?.downtimeMs).toBeNull();
-    expect(detect(...lost, acknowledged(315))[1]?.downtimeMs).toBeNull();
-    expect(detect(...lost, acknowledged(315), acknowledged(330))[1]?.downtimeMs).toBe(165);
   });
 
   it('is ordered by term, regardless of which leader learned of its win first', () => {

@@ -119,7 +119,7 @@ describe('a fault from before version 6, whose end only the lab recorded', () =>
   });
 });
 
-it('downtime counts only time in which an operation was in flight', async () => {
+it('a failover has no wait if no operation was in flight', async () => {
   const file = await record((run) => {
     const operate = (operation: string, fromMs: number, toMs: number) => {
       run
@@ -134,6 +134,6 @@ it('downtime counts only time in which an operation was in flight', async () => 
   });
   expectSqlToAgree(file);
   const trace = openTrace(file);
-  expect(trace.query('elections', {}).elections[1]?.downtimeMs).toBe(3);
+  expect(trace.query('elections', {}).elections[1]?.downtimeMs).toBeNull();
   trace.close();
 });

@@ -82,7 +82,7 @@ function askEverything(): void {
   ask('writeTimings', { ranges: [{ fromNs: 1e9, toNs: 2e9 }], limit: 100 });
   ask('backlog', {});
   ask('casMismatches', {});
-  ask('writeLatency', {});
+  ask('clientMeasures', {});
   ask('faults', {});
   ask('slowSyncs', { fromNs: 0, toNs: 1e12 });
   const { durationNs } = queryHandlers.info(trace, {});

@@ -253,7 +253,7 @@ describe('a reader query', () => {
         campaignMs: 105,
         // No client was waiting for a write when n2 became the leader.
         firstCommitMs: null,
-        downtimeMs: 2,
+        downtimeMs: null,
         splitVotes: 0,
         candidates: ['n3', 'n2'],
         voters: ['n2', 'n3'],

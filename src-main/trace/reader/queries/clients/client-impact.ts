@@ -6,7 +6,6 @@ import type { ClientWait } from '../../../model/load/client-waits.ts';
 import { findWorstBacklog } from '../../../model/load/find-backlog.ts';
 import type { ClientImpact, LongestWait, QueryParams, QueryResult } from '../../../model/queries/queries.ts';
 import { IS_ANSWERED } from '../../../model/state/answers.ts';
-import { getDiscardedRangeEndNs } from '../../discarded-range.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readClients } from './read-clients.ts';
 import { countOutcomesInRange } from './operations.ts';
@@ -35,9 +34,8 @@ export function queryClientImpact(trace: QueryableTrace, range: QueryParams<'cli
 export function queryBacklog(trace: QueryableTrace): { backlog: Backlog | null } {
   const clients = readClients(trace);
   if (clients.isPartial) return { backlog: clients.history.recordedBacklog ?? null };
-  const { endNs } = clients.window;
-  const kept = { fromNs: getDiscardedRangeEndNs(trace.database), toNs: endNs, endNs };
-  return { backlog: findWorstBacklog(clients, kept, kept.fromNs) ?? null };
+  const { kept, window } = clients;
+  return { backlog: findWorstBacklog(clients, { ...kept, endNs: window.endNs }, kept) ?? null };
 }
 
 export function queryCasMismatches(trace: QueryableTrace): { count: number } {

@@ -6,18 +6,25 @@ import { findMeasuredWindow, type MeasuredWindow } from '../../../model/load/mea
 import type { ClientRecord } from '../../../model/load/client-record.ts';
 import { OperationTable } from '../../../model/load/operation-table.ts';
 import { IS_ANSWERED } from '../../../model/state/answers.ts';
-import { getDiscardedRangeEndNs } from '../../discarded-range.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readOutages, type EventRow } from '../../rows.ts';
 import { buildOversizedValueCondition } from '../../value-size.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { IS_MANUAL } from './operations.ts';
+import {
+  findUncoveredIntervals,
+  getTotalDurationNs,
+  type TimeInterval,
+} from '../../../model/time-intervals.ts';
+import { listDiscardedRanges } from '../overview.ts';
 
 export interface TraceClients extends ClientRecord {
   readonly meter: ClientMeter;
   readonly window: MeasuredWindow;
   /** True for the trace of one of many groups, which has only its share of the workload. */
   readonly isPartial: boolean;
+  /** The latest time range in which no operation was discarded. */
+  readonly kept: TimeInterval;
 }
 
 /** SQLite short-circuits only conditions. As a plain value, this would read every row besides its index entry. */
@@ -36,24 +43,39 @@ const COLUMNS = [
 ].map(buildValueArraySql);
 const INVOKED_FROM = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ?';
 
-const cache = new WeakMap<QueryableTrace, { events: unknown; keptNs: Nanoseconds; clients: TraceClients }>();
+const cache = new WeakMap<
+  QueryableTrace,
+  { events: unknown; discardedNs: Nanoseconds; clients: TraceClients }
+>();
 
 export function readClients(trace: QueryableTrace): TraceClients {
   const events = trace.statement('SELECT max(key) FROM event').pluck().get();
   const known = cache.get(trace);
   if (known !== undefined && known.events === events) return known.clients;
-  const keptNs = getDiscardedRangeEndNs(trace.database);
-  const operations = known?.keptNs === keptNs ? known.clients.operations : new OperationTable();
+  const discarded = listDiscardedRanges(trace);
+  const discardedNs = getTotalDurationNs(discarded);
+  const operations = known?.discardedNs === discardedNs ? known.clients.operations : new OperationTable();
   updateOperations(trace, operations);
   const history = readCommandHistory(trace);
   const latestNs = trace.statement('SELECT coalesce(max(at_ns), 0) FROM event').pluck().get() as Nanoseconds;
   const whole = findMeasuredWindow({ operations, history }, readOutages(trace.database, ROWS_MAX), latestNs);
-  const window: MeasuredWindow =
-    keptNs > whole.fromNs ? { ...whole, fromNs: Math.min(keptNs, whole.toNs), opening: 'kept' } : whole;
+  const { endNs } = whole;
+  const kept = findUncoveredIntervals(discarded, { fromNs: 0, toNs: endNs }).at(-1) ?? {
+    fromNs: endNs,
+    toNs: endNs,
+  };
+  const toNs = Math.min(whole.toNs, kept.toNs);
+  const fromNs = Math.min(Math.max(whole.fromNs, kept.fromNs), toNs);
+  const window: MeasuredWindow = {
+    ...whole,
+    fromNs,
+    toNs,
+    ...(fromNs !== whole.fromNs && { opening: 'kept' }),
+  };
   const isPartial = trace.statement('SELECT 1 FROM group_run').get() !== undefined;
-  const meter = new ClientMeter({ operations, history }, window.endNs, { isPartial, keptNs });
-  const clients = { operations, history, window, isPartial, meter };
-  cache.set(trace, { events, keptNs, clients });
+  const meter = new ClientMeter({ operations, history }, endNs, { isPartial, kept });
+  const clients = { operations, history, window, isPartial, kept, meter };
+  cache.set(trace, { events, discardedNs, clients });
   return clients;
 }
 
