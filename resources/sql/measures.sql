@@ -494,7 +494,8 @@ SELECT count(*) AS redirections FROM trial
 WHERE kind = 'answer' AND body ->> '$.reasonCode' = 'other-leader';
 
 -- clusterMessages
-WITH measured AS MATERIALIZED (
-  SELECT coalesce((SELECT min(at_ns) FROM trial WHERE kind = 'role' AND body ->> '$.to' = 'leader'), begin_ns) AS from_ns, end_ns FROM trial_time
+WITH span AS MATERIALIZED (
+  SELECT max(from_ns, (SELECT coalesce(min(elected_ns), 0) FROM election WHERE elected_ns <= end_ns)) AS from_ns, to_ns FROM measured
 )
-SELECT (SELECT count(*) FROM trial WHERE kind = 'send' AND at_ns >= from_ns) * 1e9 / (end_ns - from_ns) AS clusterMessages FROM measured;
+SELECT (SELECT count(*) FROM event WHERE kind = 'send' AND at_ns BETWEEN from_ns AND to_ns) * 1e9 / (to_ns - from_ns) AS clusterMessages
+FROM span WHERE to_ns > from_ns;

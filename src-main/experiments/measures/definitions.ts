@@ -32,7 +32,7 @@ const ONE_GROUP_DEFINITIONS = {
   lostWrites:
     'the number of acknowledged writes that were overwritten, or that no disk holds at the end. It is the number that `run` and Summary give',
   clusterMessages:
-    'the messages between nodes per second, from the election of the first leader to the last step. With many groups, it covers the whole trial, and includes the heartbeats between nodes',
+    'the messages between nodes per second of the measured time, without the wait for the first leader. With many groups, it covers the whole trial, and includes the heartbeats between nodes',
   messagesPerCommand: 'the number of messages between nodes, including replies',
   bytesPerCommand: 'the total size of the messages that `messagesPerCommand` counts',
   syncsPerCommand:

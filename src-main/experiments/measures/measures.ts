@@ -340,7 +340,7 @@ export class MeasureCollector {
       lostWrites,
       ...toClientValues(this.#log, clients),
       ...this.#failovers.read(clients.window),
-      ...this.#messages?.read(endNs),
+      ...this.#messages?.read(clients.window),
     };
     const remaining = this.#ids.filter((id) => !(id in all));
     if (trace !== undefined) Object.assign(all, readMeasuresFromTrace(trace, remaining));
