@@ -15,12 +15,6 @@ SELECT source AS node, CAST((body ->> '$.term') + 1 AS INTEGER) AS term, at_ns,
 FROM change c WHERE kind = 'role' AND body ->> '$.to' = 'pre-candidate' AND body ->> '$.from' <> 'pre-candidate';
 CREATE INDEX temp.pre_candidacy_by_term ON pre_candidacy (term);
 
--- Each answer, and how long operations were in flight from then until the next one.
-CREATE TEMP TABLE acknowledged AS
-SELECT at_ns, lead(at_ns) OVER later AS next_ns, lead(waited_ns) OVER later - waited_ns AS waited_ns
-FROM client WHERE is_acknowledged OR is_mismatch WINDOW later AS (ORDER BY pos);
-CREATE INDEX temp.acknowledged_by_time ON acknowledged (at_ns);
-
 -- Each election, before it is joined with the failed elections that precede it.
 CREATE TEMP TABLE tenure AS
 WITH
@@ -110,11 +104,6 @@ SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL,
   (max(started_ns, noticed_ns) - started_ns) / 1e6 AS detection_ms,
   (elected_ns - max(started_ns, noticed_ns)) / 1e6 AS campaign_ms,
   iif(had_to_commit, (first_commit_ns - elected_ns) / 1e6, NULL) AS first_commit_ms,
-  CASE WHEN (SELECT max(at_ns) FROM acknowledged) > coalesce(first_commit_ns, elected_ns) THEN (
-    SELECT max(a.waited_ns) / 1e6 FROM acknowledged a
-    WHERE a.at_ns BETWEEN (SELECT max(at_ns) FROM acknowledged WHERE at_ns <= started_ns) AND coalesce(first_commit_ns, elected_ns)
-      AND a.next_ns > started_ns
-  ) END AS downtime_ms,
   (SELECT count(DISTINCT c.term) FROM candidacy c JOIN candidacy rival ON rival.term = c.term AND rival.node <> c.node
     WHERE c.term > previous_term AND c.term < e.term AND max(c.at_ns, rival.at_ns) <= e.elected_ns) AS split_votes,
   leader || '/' || incarnation || '/' || seq AS event,

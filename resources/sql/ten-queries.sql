@@ -1,9 +1,9 @@
 -- A summary of the run:
 SELECT title, status, status_reason, printf('%.1f s', duration_ns / 1e9) AS lasted, events, messages, operations, gaps FROM run;
 
--- Each leader, with its election time, detection time, campaign time and how long clients waited:
+-- Each leader, with its election time, detection time and campaign time:
 SELECT number, term, leader, printf('%.3f', elected_ns / 1e9) AS elected_s, round(detection_ms, 1) AS detection_ms,
-  round(campaign_ms, 1) AS campaign_ms, round(downtime_ms, 1) AS downtime_ms, split_votes
+  round(campaign_ms, 1) AS campaign_ms, split_votes
 FROM election ORDER BY number;
 
 -- How long each node spent in each status and role:

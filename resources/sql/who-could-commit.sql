@@ -219,21 +219,11 @@ SELECT l.pos, c.at_ns FROM (
 WHERE (SELECT (c.at_ns, c.seq) < (left_ns, left_seq) FROM office WHERE leader = c.source AND elected_ns <= c.at_ns ORDER BY elected_ns DESC, pos DESC LIMIT 1);
 CREATE INDEX temp.late_by_loss ON late (pos, at_ns);
 
--- After each invocation or completion: how many writes are in flight, and for how long any operation has been in flight so far.
--- A mismatch is a compare-and-set that found another value.
+-- After each invocation or completion: how many writes are in flight.
 CREATE TEMP TABLE invoked (operation TEXT PRIMARY KEY, is_write INTEGER);
 INSERT OR IGNORE INTO invoked SELECT body ->> '$.operation', body ->> '$.call' <> 'get' FROM event WHERE kind = 'invoke';
 CREATE TEMP TABLE client AS
-WITH step AS (
-  SELECT at_ns, seq, incarnation, iif(kind = 'invoke', 1, -1) * (is_write IS NOT NULL) AS step, is_write,
-    body ->> '$.outcome' = 'ok' AS is_acknowledged,
-    body ->> '$.outcome' = 'fail' AND (body ->> '$.index' IS NOT NULL OR body ->> '$.error' = 'compared unequal') AS is_mismatch
-  FROM event LEFT JOIN invoked ON operation = body ->> '$.operation' WHERE kind IN ('invoke', 'complete')
-),
-counted AS (
-  SELECT at_ns, is_acknowledged, is_mismatch, row_number() OVER so_far AS pos, total(step * is_write) OVER so_far AS writes,
-    iif(sum(step) OVER so_far - step > 0, at_ns - lag(at_ns) OVER so_far, 0) AS waited_ns
-  FROM step WINDOW so_far AS (ORDER BY at_ns, incarnation, seq)
-)
-SELECT pos, at_ns, is_acknowledged, is_mismatch, writes, sum(waited_ns) OVER (ORDER BY pos) AS waited_ns FROM counted;
+SELECT row_number() OVER so_far AS pos, at_ns, total(iif(kind = 'invoke', 1, -1) * is_write) OVER so_far AS writes
+FROM event LEFT JOIN invoked ON operation = body ->> '$.operation' WHERE kind IN ('invoke', 'complete')
+WINDOW so_far AS (ORDER BY at_ns, incarnation, seq);
 CREATE INDEX temp.client_by_time ON client (at_ns, pos);

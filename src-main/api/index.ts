@@ -233,6 +233,7 @@ export type {
 } from '../trace/model/writes/write-path.ts';
 export { hasGivenLogs, reduceAnswer, startTrialElection } from '../trace/model/state/given-logs-state.ts';
 export type * from '../trace/model/state/given-logs-state.ts';
+export { IS_ANSWERED } from '../trace/model/state/answers.ts';
 export type { BrokenRule } from '../scenarios/given-logs/broken-rules.ts';
 export {
   describeHistoryLimits,

@@ -17,6 +17,7 @@ import type {
   FaultRow,
   IncidentSummary,
   OperationBucket,
+  QueryResult,
   ReportSection,
   RunMetrics,
   RunVerdict,
@@ -68,6 +69,7 @@ export interface ReportData<Picture = unknown> extends ReportOptions {
    */
   readonly exits: readonly EventDetail[];
   readonly figures: RunMetrics;
+  readonly clients: QueryResult<'clientMeasures'>;
   readonly totals: TraceTotals;
   readonly checked: ReportCheckResult;
   /** Null if the trace could not be checked. */
@@ -137,6 +139,7 @@ export async function gatherReportData<Picture>(
     faults: run.faults,
     exits: info.coverage.faults === 'none' ? (await ask('events', exits)).events : [],
     figures: await ask('figures', {}),
+    clients: await ask('clientMeasures', {}),
     totals: await ask('totals', {}),
     checked,
     verdict,

@@ -139,7 +139,6 @@ export const SCHEMA_STATEMENTS: readonly string[] = [
     detection_ms REAL NOT NULL,
     campaign_ms REAL NOT NULL,
     first_commit_ms REAL,
-    downtime_ms REAL,
     split_votes INTEGER NOT NULL,
     candidates TEXT NOT NULL,
     voters TEXT NOT NULL,

@@ -8,7 +8,7 @@ export function downgradeTables(database: SqliteDatabase): void {
   const listIndexes = database
     .prepare("SELECT name FROM sqlite_schema WHERE tbl_name = ? AND type = 'index' AND sql IS NOT NULL")
     .pluck();
-  for (const table of ['bookmark', 'operation']) {
+  for (const table of ['bookmark', 'election', 'operation']) {
     const indexes = listIndexes.all(table) as string[];
     database.exec(`ALTER TABLE ${table} RENAME TO newer; ${schema.get(table)}`);
     const newer = listColumns.all('newer');

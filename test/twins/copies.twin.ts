@@ -15,7 +15,7 @@ const RUN = `SELECT run_id, title, protocol, profile, options, nodes, seed, star
 
 /** What redaction leaves unchanged, even if it renames the nodes. */
 const ANONYMOUS = [
-  'SELECT number, term, lost_ns, started_ns, elected_ns, first_commit_ns, downtime_ms, split_votes FROM election',
+  'SELECT number, term, lost_ns, started_ns, elected_ns, first_commit_ns, split_votes FROM election',
   'SELECT from_ns, to_ns, ended_by, election FROM leaderless',
   'SELECT from_ns, to_ns, status, role, term, lease FROM lane',
   'SELECT type, from_ns, to_ns FROM fault',

@@ -4,7 +4,7 @@ import { sqlIn } from '../golden/docs/sql.ts';
 import type { Twin } from './twin.ts';
 
 const COLUMNS = `number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns,
-  first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes`;
+  first_commit_ns, detection_ms, campaign_ms, first_commit_ms, split_votes`;
 
 export const electionTables: Twin = {
   name: 'election-tables',

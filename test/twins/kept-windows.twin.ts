@@ -39,7 +39,6 @@ function askAboutWholeRun(trace: TraceHandle, durationNs: number): object {
   const [density] = trace.query('density', range).buckets;
   return {
     totals: trace.query('totals', {}),
-    latencies: trace.query('latencies', {}),
     operations: { ...operations, p50Ms: null, p99Ms: null },
     density: [density?.messages, density?.operations],
     commits: trace.query('commits', range),

@@ -4,7 +4,6 @@ import { TraceConnection } from '../../src-main/trace/reader/connection.ts';
 import { queryBallots } from '../../src-main/trace/reader/queries/paxos/ballots.ts';
 import { queryCommits } from '../../src-main/trace/reader/queries/timeline/commits.ts';
 import { queryEventDensity } from '../../src-main/trace/reader/queries/timeline/density.ts';
-import { queryLatencies } from '../../src-main/trace/reader/queries/clients/latencies.ts';
 import { queryTimelineMarkers } from '../../src-main/trace/reader/queries/timeline/marks.ts';
 import { queryMessages } from '../../src-main/trace/reader/queries/timeline/messages.ts';
 import { queryOperationBuckets } from '../../src-main/trace/reader/queries/clients/operations.ts';
@@ -190,11 +189,6 @@ export const timeSlots: Twin = {
         compareRange(trace, aligned, aligned.toNs - aligned.fromNs >= aligned.buckets * 1e6, comparisons);
       }
       compareNarrowCommits(trace, random.integer(0, info.durationNs / 5e5) * 5e5, comparisons);
-      comparisons.equal(
-        'latencies: rows, slots',
-        queryLatencies(trace, {}, ROWS),
-        queryLatencies(trace, {}, SLOTS),
-      );
     } finally {
       trace.close();
     }

@@ -72,7 +72,6 @@ const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMetri
     detection_ms: 'detection',
     campaign_ms: 'campaign',
     first_commit_ms: 'firstCommit',
-    downtime_ms: 'downtime',
     split_votes: 'splitVotes',
   },
   leaderless: { 'to_ns-from_ns': 'leaderless' },

@@ -2,10 +2,10 @@
 import type { CdfCurve, CurvePoint } from '../../api/index.ts';
 import { countLeading } from '../../runtime/quantile.ts';
 import { getLatencyBucketMidpoint } from '../../trace/model/queries/latency.ts';
+import type { LatencyHistogram } from '../../trace/model/queries/queries.ts';
 
-/** Builds a CDF from latency histogram buckets, each with the upper bound `toMs`. It steps at their midpoints. */
-export function cdfFromBuckets(classes: readonly { toMs: number; count: number }[]): CdfCurve {
-  const all = classes.reduce((sum, { count }) => sum + count, 0);
+/** Builds a CDF that steps at the midpoints of a histogram's buckets. It ends below 1 if operations got no answer. */
+export function cdfFromBuckets({ classes, count: all }: LatencyHistogram): CdfCurve {
   let upTo = 0;
   return classes.map(({ toMs, count }) => {
     upTo += count;

@@ -3,17 +3,24 @@ import type { ElectionRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../..
 import { capitalize } from '../wording/format.ts';
 
 export const DISTRIBUTION_METRICS = [
-  { value: 'operation', label: 'Operation latency' },
+  { value: 'operation', label: 'Write latency' },
+  { value: 'read', label: 'Read latency' },
   { value: 'leaderless', label: 'Time without a working leader' },
   { value: 'election', label: 'Detection + campaign' },
   { value: 'detection', label: 'Detection' },
   { value: 'campaign', label: 'Campaign' },
   { value: 'firstCommit', label: 'First commit' },
-  { value: 'downtime', label: 'Time that clients waited' },
+  { value: 'downtime', label: 'Longest wait' },
 ] as const;
 export type DistributionMetric = (typeof DISTRIBUTION_METRICS)[number]['value'];
+/** The metrics that are measured per operation. Links name the latency of writes `operation`. */
+export type LatencyMetric = 'operation' | 'read';
 /** The metrics that are measured per election. */
-export type ElectionMetric = Exclude<DistributionMetric, 'operation' | 'leaderless'>;
+export type ElectionMetric = Exclude<DistributionMetric, LatencyMetric | 'leaderless'>;
+
+export function isLatencyMetric(metric: string): metric is LatencyMetric {
+  return metric === 'operation' || metric === 'read';
+}
 
 /** Returns the label of a metric in the protocol's terminology. */
 export function getMetricLabel(

@@ -148,7 +148,7 @@ function describeQueue({ kind, queuedMs, answerMs }: Slowdown): string | false {
       `The load was not sustained, and writes waited up to ${formatMs(queuedMs)} for a free client.`
     );
   const subject = queuedMs === undefined ? 'The' : 'The load was not sustained: the';
-  return `${subject} cluster's answer took ${formatMs(answerMs)}, and the rest was the wait for a free client.`;
+  return `${subject} cluster typically answered in ${formatMs(answerMs)}, and the rest was the wait for a free client.`;
 }
 
 /** @param where The sentence about where the writes waited, if that is known. */

@@ -5,7 +5,7 @@ import { isQueueMaterial, type Latency } from '../../trace/model/load/latency.ts
 import { formatLatencyParts } from '../../trace/wording/describe-load.ts';
 import { formatLatency } from '../wording/describe-measures.ts';
 
-export function hasMaterialQueue(latency: Latency | null): boolean {
+function hasMaterialQueue(latency: Latency | null): boolean {
   return latency !== null && isQueueMaterial(latency.operation?.queuedNs ?? 0, latency.ns);
 }
 

@@ -10,11 +10,12 @@ import type { RunRows } from '../summary/find-incidents.ts';
 import { formatTotalTime, listRowOutages, sumOutageRowsNs } from '../summary/leaderless-time.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { isPlanned } from '../summary/opening/headline.ts';
+import { describeMeasuredTime } from '../wording/describe-measures.ts';
 import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
 import { describeQuietFaults } from '../story/other-faults.ts';
 import { isSevere, sortLargestFirst } from './describe-slowdowns.ts';
-import { describeAllWrites, hasMaterialQueue } from './describe-write-latency.ts';
+import { describeAllWrites } from './describe-write-latency.ts';
 
 export interface WritesAnswer {
   readonly headline: string;
@@ -23,7 +24,7 @@ export interface WritesAnswer {
   readonly slowdown: TimeInterval | null;
   /** The slowdowns in which only some writes were slow, each with the quantile of a typical slow write. */
   readonly tails: readonly { readonly fromNs: number; readonly quantile: number }[];
-  /** The write whose two parts the sentence gives, if it gives those of the whole run. */
+  /** The write whose latency is the median of the measured time, if the run has no slowdown. */
   readonly typicalWrite: OperationId | null;
   /** Set if the writes are so few that they are listed instead of drawn. */
   readonly fates?: WriteFates;
@@ -48,9 +49,10 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     return { ...NO_LATENCY, headline: title, sentence, fates };
   }
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
-  const { writes, typicalWrite } = await ask('clientMeasures', {});
+  const { title, text, typicalWrite } = largest
+    ? { ...largest, typicalWrite: null }
+    : await loadAllWrites(ask);
   const { backlog } = await ask('backlog', {});
-  const { title, text } = largest ?? describeAllWrites(writes);
   const load = backlog && describeBacklog(backlog, run.info.simulated !== undefined);
   const overload = backlog && isOverload(backlog) ? formatOverloadTitle(backlog) : undefined;
   const isOverloadMain = overload !== undefined && !slowdowns.some(isSevere);
@@ -70,7 +72,19 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       const share = tail?.share ?? (faults.length > 1 ? (durationMs * 1e6) / (toNs - fromNs) : 1);
       return share < 0.99 ? { fromNs, quantile: 1 - share / 2 } : [];
     }),
-    typicalWrite: largest === undefined && hasMaterialQueue(writes.p50) ? typicalWrite : null,
+    typicalWrite,
+  };
+}
+
+async function loadAllWrites(
+  ask: TraceQueryFunction,
+): Promise<{ title: string; text: string; typicalWrite: OperationId | null }> {
+  const measures = await ask('clientMeasures', {});
+  const { title, text } = describeAllWrites(measures.writes);
+  return {
+    title,
+    text: `${text} ${describeMeasuredTime(measures)}`.trim(),
+    typicalWrite: measures.typicalWrite,
   };
 }
 

@@ -15,10 +15,15 @@ export function formatLatency({ ns, isLowerBound }: Pick<Latency, 'ns' | 'isLowe
   return isLowerBound ? `at least ${formatDuration(ns, 'down')}` : formatDuration(ns);
 }
 
+/** Returns a sentence such as `Measured: 4.50 s from the first fault, 225 writes.` */
+export function describeMeasuredTime(measures: WindowMeasures): string {
+  return `Measured: ${formatMeasuredTime(toMeasuredTime(measures))}.`;
+}
+
 /** Returns the sentence about the measured time, and one with its numbers if it has any. */
 export function describeMeasures(measures: WindowMeasures): string[] {
   const { writes, reads, longestWait, throughput } = measures;
-  const measured = `Measured: ${formatMeasuredTime(toMeasuredTime(measures))}.`;
+  const measured = describeMeasuredTime(measures);
   if (longestWait === null) return [measured];
   const describe = (noun: string, { p50, p99 }: OperationMeasures): string | null =>
     p50 && p99 && `${noun} latency: median ${formatLatency(p50)}, p99 ${formatLatency(p99)}.`;

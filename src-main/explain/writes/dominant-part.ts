@@ -67,10 +67,11 @@ export function explainIncrease(
   };
 }
 
-export function describeSlowestWrites({ typical, slowest }: LatencyParts): string {
+export function describeSlowestWrites({ typical, slowest, unacknowledged }: LatencyParts): string {
   if (typical === null || slowest === null) return 'No write was acknowledged.';
   const slow = formatDuration(slowest.meanNs);
-  const took = slowest.count === 1 ? `write took ${slow}` : `1% of the writes took ${slow} on average`;
+  const noun = unacknowledged.count > 0 ? 'acknowledged write' : 'write';
+  const took = slowest.count === 1 ? `${noun} took ${slow}` : `1% of the ${noun}s took ${slow} on average`;
   const times = `The slowest ${took}, and a typical write ${formatDuration(typical.meanNs)}.`;
   return [times, explainIncrease(typical, slowest)?.sentence].filter(Boolean).join(' ');
 }

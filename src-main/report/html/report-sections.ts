@@ -16,6 +16,8 @@ import {
 } from '../../api/index.ts';
 import type { Coverage, ElectionRow, FaultRow, ProtocolVocabulary, RunMetricName } from '../../api/index.ts';
 import type { TimeChartDescription } from '../../explain/charts/chart-description.ts';
+import { listClientFigures } from '../../explain/charts/client-figures.ts';
+import { describeMeasuredTime } from '../../explain/wording/describe-measures.ts';
 import { describeLatencyChart, describeThroughputChart } from '../../explain/charts/describe-charts.ts';
 import { buildOperationSeries } from '../../explain/charts/operation-series.ts';
 import { formatRunTime, getDefaultTimeScale } from '../../explain/drawing/ruler.ts';
@@ -37,6 +39,7 @@ import {
   renderListFold,
   renderRunLink,
   renderNumberCells,
+  renderTable,
   renderTableSection,
 } from './report-table.ts';
 
@@ -61,7 +64,7 @@ export function renderElectionsSection(data: ReportData): Markup | false {
             '#campaign',
             `#${words.firstCommit}`,
             '#total',
-            '#clients waited',
+            '#longest wait',
             `#${words.splitVotes}`,
           ]
         : []),
@@ -120,7 +123,24 @@ export function renderMetricsSection(data: ReportData): Markup | false {
   return renderFold(
     'figures',
     'Operations and messages',
-    html`${operations.invoked > 0 && operationsTable(data)} ${messages.sent > 0 && messagesTable(data)}`,
+    html`${operations.invoked > 0 && html`${clientsTable(data)} ${operationsTable(data)}`}
+    ${messages.sent > 0 && messagesTable(data)}`,
+  );
+}
+
+function clientsTable({ clients, info }: ReportData): Markup | false {
+  const rows = listClientFigures(clients, info.coverage).map(
+    ({ name, value }) =>
+      html`<tr>
+        <th scope="row">${name}</th>
+        ${renderNumberCells(value)}
+      </tr>`,
+  );
+  const caption = describeMeasuredTime(clients);
+  return (
+    hasClientTimes(info.coverage) &&
+    rows.length > 0 &&
+    renderTable({ caption, headings: ['measure', '#value'], rows })
   );
 }
 
@@ -133,12 +153,12 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
   return html`<div class="scroll">
     <table>
       <caption>
-        Client operations and their latency, by outcome:
+        Client operations of the whole run, by outcome:
         ${invoked}${forgotten.length > 0 && ' (the table covers only those that were kept)'}.
       </caption>
       <thead>
         <tr>
-          ${renderHeadingCells('outcome', '#operations', '#p50', '#p99')}
+          ${renderHeadingCells('outcome', '#operations')}
         </tr>
       </thead>
       <tbody>
@@ -146,7 +166,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
           (row) =>
             html`<tr>
               <th scope="row">${names[row.outcome]}</th>
-              ${renderNumberCells(formatMeasure('operations', coverage, row.count, formatCount), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
+              ${renderNumberCells(formatMeasure('operations', coverage, row.count, formatCount))}
             </tr>`,
         )}
       </tbody>

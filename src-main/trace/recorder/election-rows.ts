@@ -26,7 +26,7 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
 
 const COLUMNS =
-  'number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, candidates, voters, event';
+  'number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, split_votes, candidates, voters, event';
 
 /**
  * While the run is in progress, each flush rewrites only this many of the latest rows. All rows are rewritten
@@ -165,7 +165,6 @@ export class ElectionTableWriter {
         row.detectionMs,
         row.campaignMs,
         row.firstCommitMs,
-        row.downtimeMs,
         row.splitVotes,
         JSON.stringify(row.candidates),
         JSON.stringify(row.voters),

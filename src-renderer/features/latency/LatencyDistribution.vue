@@ -1,11 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import {
-  CONFIDENCE_BANDS_MAX,
-  formatMilliseconds,
-  getMeasureCertainty,
-  withUnit,
-} from '../../../src-main/api/index.ts';
+import { CONFIDENCE_BANDS_MAX, getMeasureCertainty, withUnit } from '../../../src-main/api/index.ts';
 import { describeCdfChart, describeHistogram } from '../../../src-main/explain/charts/describe-charts.ts';
 import { listLegendEntries } from '../../components/charts/chart-style.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
@@ -14,19 +9,21 @@ import DistributionChart from '../../components/charts/DistributionChart.vue';
 import type { DistributionMetric } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import {
   getMetricLabel,
+  isLatencyMetric,
   DISTRIBUTION_METRICS,
 } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
+import { describeMeasuredTime } from '../../../src-main/explain/wording/describe-measures.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { describeDetectionBound, describeMissingTimestamps } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
 import type { LatencyHalf } from './latency-half.ts';
 import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
 import { useOverlaidCurvesStore } from './overlay-store.ts';
-import { measureDistribution, useRunLatencyCurves } from './run-distributions.ts';
+import { measureDistribution, useRunLatencyCurves, type Percentile } from './run-distributions.ts';
 import { buildDistributionSql } from './trace-sql.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 
@@ -48,16 +45,22 @@ const show = useShowLatencySample(() => props.data);
 /** The confidence band of a smaller sample would fill the chart. */
 const BAND_VALUES_MIN = 9;
 
+const UNFINISHED: Partial<Record<DistributionMetric, [noun: string, fate: string]>> = {
+  operation: ['write', 'got no answer'],
+  read: ['read', 'got no answer'],
+  leaderless: ['outage', 'never ended'],
+};
+
 const form = usePageParam('latency', 'form', 'cdf', ['cdf', 'histogram']);
 const wanted = usePageParam('latency', 'metric', null);
 /** The metrics of this half that the run has values for. */
 const subjects = computed(() =>
   DISTRIBUTION_METRICS.map(({ value }) => value).filter((metric) => {
-    if ((metric === 'operation') !== (props.half === 'writes')) return false;
+    if (isLatencyMetric(metric) !== (props.half === 'writes')) return false;
     const longest = measureDistribution(props.data, metric).curve.at(-1);
     if (longest === undefined) return false;
     // Without timestamps, the view still shows the order of events and says so.
-    if (metric === 'operation' || run.coverage.times === 'none') return true;
+    if (isLatencyMetric(metric) || run.coverage.times === 'none') return true;
     return (
       getMeasureCertainty(metric === 'election' ? 'leaderless' : metric, run.coverage, longest.value) !==
       'unknown'
@@ -82,12 +85,15 @@ const charts = computed(() => {
   const caveat =
     describeMissingTimestamps(run.coverage) ??
     (includesDetection ? describeDetectionBound(run.coverage) : undefined);
-  const bounds = series.value.flatMap(({ name, boundMs }) =>
-    boundMs === undefined
-      ? []
-      : `The last outage of ${series.value.length > 1 ? `“${name}”` : name} never ended, so ${formatMilliseconds(boundMs, 'down')} is a lower bound.`,
-  );
-  const caption = { title: props.file, caveat: [caveat ?? [], bounds].flat().join(' ') };
+  const [noun, fate] = UNFINISHED[subject.value] ?? ['wait', 'never ended'];
+  const bounds = series.value.flatMap(({ name, values, bounds: count }) => {
+    const subset = `${formatCount(count)} of ${pluralize(values ?? 0, noun)}${series.value.length > 1 ? ` in “${name}”` : ''}`;
+    return count === 0 ? [] : `${subset} ${fate}, so the fractions add up to less than 100%.`;
+  });
+  const measures =
+    isLatencyMetric(subject.value) && series.value.length === 1 && props.data.clients?.measures;
+  const measured = measures ? describeMeasuredTime(measures) : [];
+  const caption = { title: props.file, caveat: [measured, caveat ?? [], bounds].flat().join(' ') };
   const quantity = withUnit(getMetricLabel(subject.value, run.words), 'ms');
   const hasBands =
     series.value.length <= CONFIDENCE_BANDS_MAX &&
@@ -98,8 +104,9 @@ const charts = computed(() => {
     histogram: describeHistogram(caption, quantity, series.value),
   };
 });
-function markBound(ms: number | null, boundMs = Infinity): number | string | null {
-  return ms === null || ms < boundMs ? ms : `≥ ${Math.floor(ms)}`;
+function markBound(percentile: Percentile | null): number | string | null {
+  if (percentile === null) return null;
+  return percentile.isLowerBound ? `≥ ${Math.floor(percentile.ms)}` : percentile.ms;
 }
 const table = computed<ChartTable>(() => ({
   columns: [
@@ -109,9 +116,9 @@ const table = computed<ChartTable>(() => ({
     { name: 'p99 ms' },
     { name: 'distance', read: (share) => share.toFixed(2) },
   ],
-  rows: series.value.map(({ name, values, p50, p99, boundMs, distance }, at) => ({
-    cells: [name, values, markBound(p50, boundMs), markBound(p99, boundMs), distance],
-    ...(at === 0 && p99 !== null ? { go: () => choose(0, p99) } : {}),
+  rows: series.value.map(({ name, values, p50, p99, distance }, at) => ({
+    cells: [name, values, markBound(p50), markBound(p99), distance],
+    ...(at === 0 && p99?.isLowerBound === false ? { go: () => choose(0, p99.ms) } : {}),
   })),
 }));
 
@@ -143,13 +150,18 @@ async function choose(at: number, ms: number): Promise<void> {
     :legend="listLegendEntries(charts[form])"
     :table="table"
     :as-table="asTable"
-    :sql="buildDistributionSql(subject, data.measuredEndNs)"
+    :sql="buildDistributionSql(subject, data)"
     :sql-of="sqlOf"
     :file="`${file} ${subject}`"
     :figures="() => [charts[form], charts[form === 'cdf' ? 'histogram' : 'cdf']]"
   >
     <template #options>
-      <select v-if="half === 'elections'" v-model="subject" class="field" aria-label="Measure">
+      <select
+        v-if="half === 'elections' || subjects.length > 1"
+        v-model="subject"
+        class="field"
+        aria-label="Measure"
+      >
         <option v-for="one in subjects" :key="one" :value="one">{{ getMetricLabel(one, run.words) }}</option>
       </select>
       <select v-if="!asTable" v-model="form" class="field" aria-label="Chart type">

@@ -16,7 +16,7 @@ import { usePacedLoader } from '../../stores/paced-loader.ts';
 /** Compares the parts of typical and slow writes, and lists the slowest and the unacknowledged writes. */
 const props = defineProps<{
   endNs: number;
-  /** A time range that the user can choose instead of the whole run. */
+  /** A time range that the user can choose instead of the measured time. */
   range: TimeRange | null;
   asTable: boolean;
 }>();
@@ -24,11 +24,15 @@ const run = useRunStore();
 const place = useWritesPlaceStore();
 const when = useTimestampFormatter();
 
-const isWholeRun = ref(true);
+const isMeasuredTime = ref(true);
 const { answer, error } = usePacedLoader(
-  () => ({ range: isWholeRun.value ? null : props.range }),
+  () => ({ range: isMeasuredTime.value ? null : props.range }),
   ({ range }) =>
-    run.query('latencyParts', { fromNs: range?.fromNs ?? 0, toNs: range?.toNs ?? props.endNs + 1 }),
+    run.query('latencyParts', {
+      fromNs: range?.fromNs ?? 0,
+      toNs: range?.toNs ?? props.endNs + 1,
+      measuredOnly: !range,
+    }),
   { endNs: () => props.endNs, intervalMs: 5_000 },
 );
 
@@ -79,8 +83,8 @@ const lists = computed(() => {
     <template v-else-if="answer">
       <div class="mb-2 flex items-center justify-between gap-4">
         <p class="font-semibold">{{ describeSlowestWrites(answer) }}</p>
-        <select v-if="range" v-model="isWholeRun" class="field shrink-0" aria-label="Time range">
-          <option :value="true">Whole run</option>
+        <select v-if="range" v-model="isMeasuredTime" class="field shrink-0" aria-label="Time range">
+          <option :value="true">Measured time</option>
           <option :value="false">{{ when(range.fromNs) }} to {{ when(range.toNs) }}</option>
         </select>
       </div>

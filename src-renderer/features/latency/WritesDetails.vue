@@ -10,7 +10,9 @@ import ChartDataTable from '../../components/charts/ChartDataTable.vue';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import TimeChart from '../../components/charts/TimeChart.vue';
 import DisclosureHeading from '../../components/DisclosureHeading.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
+import { usePacedLoader } from '../../stores/paced-loader.ts';
 import { usePanel } from '../../stores/panels.ts';
 import type { TimeRange } from '../../stores/place/writes-place.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -18,6 +20,7 @@ import { describeMissingTimestamps } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
 import LatencyDistribution from './LatencyDistribution.vue';
 import LatencyMetrics from './LatencyMetrics.vue';
+import { loadMeasuredClients } from './measured-clients.ts';
 import SlowestWrites from './SlowestWrites.vue';
 import { createTimeColumn } from './time-column.ts';
 import { buildOperationsSql } from './trace-sql.ts';
@@ -51,6 +54,12 @@ async function toggle(name: keyof typeof isOpen): Promise<void> {
   await nextTick();
   sections.value?.querySelector(`[data-section=${name}]`)?.scrollIntoView({ block: 'nearest' });
 }
+
+const { answer: clients, error } = usePacedLoader(
+  () => (isOpen.distribution ? {} : null),
+  () => loadMeasuredClients(run.query),
+  { endNs: () => props.data.endNs, intervalMs: 0 },
+);
 
 const ballotsTable = computed<ChartTable>(() => ({
   columns: [
@@ -130,19 +139,19 @@ function rateTick(perSecond: number): string {
         :format="rateTick"
       />
     </ChartFrame>
-    <div v-if="isOpen.distribution" data-section="distribution" class="pt-3">
-      <p v-if="data.isMixed" class="mb-2 text-t2">
-        These numbers and the distribution include both reads and writes.
-      </p>
-      <LatencyMetrics :data="data" />
-      <LatencyDistribution
-        half="writes"
-        class="h-80"
-        :data="data"
-        :as-table="asTable"
-        :file="file"
-        :sql-of="sqlOf"
-      />
+    <div v-if="isOpen.distribution" data-section="distribution" class="min-h-104 pt-3">
+      <ErrorMessage v-if="error" class="error-text" :text="`Could not read the latencies: ${error}`" />
+      <template v-else-if="clients">
+        <LatencyMetrics :data="{ ...data, clients }" />
+        <LatencyDistribution
+          half="writes"
+          class="h-80"
+          :data="{ ...data, clients }"
+          :as-table="asTable"
+          :file="file"
+          :sql-of="sqlOf"
+        />
+      </template>
     </div>
     <section
       v-if="isOpen.ballots && data.ballots?.length"

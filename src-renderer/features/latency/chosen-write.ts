@@ -16,7 +16,7 @@ const SETTLING_NS = 3e9;
  *
  * @param range Returns the time range of the typical write: null for the whole run, and undefined while unknown.
  * @param rank Returns the quantile of that write within the range.
- * @param typicalWrite Returns the typical write of the whole run, if the view's sentence is about a particular one.
+ * @param typicalWrite Returns the typical write of the measured time, if the view's headline is about it.
  */
 export function useChosenWrite(
   data: () => LatencyData,
@@ -28,8 +28,12 @@ export function useChosenWrite(
   const place = useWritesPlaceStore();
   const announcer = useAnnouncer();
 
-  async function find({ fromNs, toNs }: TimeRange, quantile: number): Promise<OperationId | null> {
-    const params = { fromNs, toNs, quantile, writesOnly: data().isMixed };
+  async function find(
+    { fromNs, toNs }: TimeRange,
+    quantile: number,
+    byInvocation = false,
+  ): Promise<OperationId | null> {
+    const params = { fromNs, toNs, quantile, writesOnly: data().isMixed, byInvocation };
     return (await run.query('operationAtQuantile', params)).operation?.id ?? null;
   }
 
@@ -50,7 +54,7 @@ export function useChosenWrite(
     async () => {
       const wanted = range();
       return (
-        (wanted && (await find(wanted, rank()))) ??
+        (wanted && (await find(wanted, rank(), true))) ??
         typicalWrite() ??
         find({ fromNs: 0, toNs: data().endNs + 1 }, 0.5)
       );

@@ -15,6 +15,7 @@ import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts'
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { LIVE_INTERVAL_FACTOR } from '../../stores/paced-loader.ts';
+import type { MeasuredClients } from './measured-clients.ts';
 import { chooseRunBuckets } from './run-buckets.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
@@ -34,14 +35,12 @@ export interface LatencyData {
   readonly isMixed: boolean;
   /** The same as `buckets`, but without the reads of a mixed workload. */
   readonly latencyBuckets: readonly OperationBucket[];
-  /** The operation statistics for the whole run, as a single time bucket. */
-  readonly whole: OperationBucket | null;
-  /** The latency histogram of acknowledged operations. */
-  readonly classes: QueryResult<'latencies'>['classes'];
+  /** Set only for the section that shows it, because its cost grows with the number of operations. */
+  readonly clients?: MeasuredClients | null;
 }
 
-export function hasOperations({ whole }: LatencyData): boolean {
-  return whole !== null && whole.invoked + whole.acknowledged > 0;
+export function hasOperations({ buckets, kinds }: LatencyData): boolean {
+  return kinds.hasReads || kinds.hasWrites || buckets.some(({ invoked }) => invoked > 0);
 }
 
 const LIVE_MS = 600;
@@ -55,18 +54,16 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   async function load(): Promise<LatencyData> {
     const endNs = Math.ceil(run.endNs);
     const buckets = chooseRunBuckets(endNs);
-    const [rows, kinds, operations, whole, latencies, totals] = await Promise.all([
+    const [rows, kinds, operations, totals] = await Promise.all([
       loadRunRows(run.query),
       run.query('operationKinds', {}),
-      run.query('operationBuckets', buckets.chart),
-      run.query('operationBuckets', buckets.whole),
-      run.query('latencies', {}),
+      run.query('operationBuckets', buckets),
       run.words.isLed ? null : run.query('totals', {}),
     ]);
     const isMixed = kinds.hasReads && kinds.hasWrites;
     const startedMs = performance.now();
     const writes = isMixed
-      ? await run.query('operationBuckets', { ...buckets.chart, writesOnly: true })
+      ? await run.query('operationBuckets', { ...buckets, writesOnly: true })
       : operations;
     scanMs = performance.now() - startedMs;
     return {
@@ -81,8 +78,6 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
       kinds,
       isMixed,
       latencyBuckets: writes.buckets,
-      whole: whole.buckets[0] ?? null,
-      classes: latencies.classes,
     };
   }
 

@@ -1,4 +1,5 @@
 import { computed, ref, watch, type WritableComputedRef } from 'vue';
+import { isLatencyMetric } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import { areIncidentsMild } from '../../../src-main/explain/summary/opening/headline.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
@@ -30,7 +31,7 @@ export function useLatencyHalf(data: () => LatencyData | null): WritableComputed
 
   function chooseDefault(loaded: LatencyData): LatencyHalf {
     // A link may name a metric or an election, but no half.
-    if (metric.value !== null) return metric.value === 'operation' ? 'writes' : 'elections';
+    if (metric.value !== null) return isLatencyMetric(metric.value) ? 'writes' : 'elections';
     if (selection.item?.kind === 'election') return 'elections';
     if (isSlowdownMain.value) return 'writes';
     if (loaded.failovers.some(({ isFirst, election }) => !isFirst || election === null)) return 'elections';

@@ -3,8 +3,10 @@ import { cdfFromBuckets, findNearestIndex } from '../../../src-main/explain/char
 import type {
   ElectionMetric,
   DistributionMetric,
+  LatencyMetric,
 } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import {
+  isLatencyMetric,
   listLeaderlessDurationsMs,
   getElectionMetric,
 } from '../../../src-main/explain/charts/distribution-metrics.ts';
@@ -46,7 +48,7 @@ export function findPeriodWithClosestDuration(
   subject: DistributionMetric,
   ms: number,
 ): { readonly atNs: number; readonly select?: string } | undefined {
-  if (subject === 'operation') return undefined;
+  if (isLatencyMetric(subject)) return undefined;
   if (subject === 'leaderless') {
     const period = findLeaderlessByDuration(run, ms);
     if (period === undefined) return undefined;
@@ -97,18 +99,24 @@ export function useShowLatencySample(
   const announcer = useAnnouncer();
   const showLeaderlessPeriod = useShowLeaderlessPeriod(data);
 
-  async function showOperation(ms: number): Promise<void> {
-    const classes = data()?.classes ?? [];
-    const midpoints = cdfFromBuckets(classes).map(({ value }) => value);
-    const toNs = (classes[findNearestIndex(midpoints, ms)]?.toMs ?? ms) * 1e6;
+  async function showOperation(subject: LatencyMetric, ms: number): Promise<void> {
+    const isRead = subject === 'read';
+    const histogram = data()?.clients?.latencies[isRead ? 'reads' : 'writes'];
+    if (histogram === undefined) return;
+    const midpoints = cdfFromBuckets(histogram).map(({ value }) => value);
+    const toNs = (histogram.classes[findNearestIndex(midpoints, ms)]?.toMs ?? ms) * 1e6;
     // Search slightly beyond the histogram bucket, because its upper bound is rounded.
-    const { operation } = await run.query('operationTaking', { fromNs: toNs * 0.95, toNs: toNs * 1.001 });
+    const { operation } = await run.query('operationTaking', {
+      fromNs: toNs * 0.95,
+      toNs: toNs * 1.001,
+      isRead,
+    });
     if (operation) writes.showWrite(operation.id);
   }
 
   return async (subject, ms) => {
-    if (subject === 'operation') {
-      await showOperation(ms).catch((cause: unknown) => announcer.announceError(formatError(cause)));
+    if (isLatencyMetric(subject)) {
+      await showOperation(subject, ms).catch((cause: unknown) => announcer.announceError(formatError(cause)));
       return;
     }
     if (subject === 'leaderless') {

@@ -6,13 +6,13 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import type { LatencyData } from './latency-data.ts';
-import { chooseRunBuckets } from './run-buckets.ts';
+import { loadMeasuredClients } from './measured-clients.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** The latency data of another run that is overlaid on the open run. */
 export interface OverlaidRun extends Pick<
   LatencyData,
-  'elections' | 'leaderless' | 'measuredEndNs' | 'classes' | 'whole'
+  'elections' | 'leaderless' | 'measuredEndNs' | 'clients'
 > {
   readonly runId: RunId;
   readonly title: string;
@@ -47,11 +47,10 @@ export const useOverlaidCurvesStore = defineStore('overlay', () => {
     }
     try {
       const info = await queryTrace(bridge, runId, 'info', {});
-      const [{ elections }, { leaderless }, { classes }, { buckets }] = await Promise.all([
+      const [{ elections }, { leaderless }, clients] = await Promise.all([
         queryTrace(bridge, runId, 'elections', {}),
         queryTrace(bridge, runId, 'leaderless', {}),
-        queryTrace(bridge, runId, 'latencies', {}),
-        queryTrace(bridge, runId, 'operationBuckets', chooseRunBuckets(Math.ceil(info.durationNs)).whole),
+        loadMeasuredClients((query, params) => queryTrace(bridge, runId, query, params)),
       ]);
       error.value = null;
       // Avoid adding the run twice if the user clicked it again while it was loading.
@@ -64,8 +63,7 @@ export const useOverlaidCurvesStore = defineStore('overlay', () => {
           elections,
           leaderless,
           measuredEndNs: getMeasuredEndNs(info),
-          classes,
-          whole: buckets[0] ?? null,
+          clients,
         },
       ];
     } catch (cause) {

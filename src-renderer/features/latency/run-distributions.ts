@@ -7,8 +7,12 @@ import {
   getQuantileFromCdf,
 } from '../../../src-main/explain/charts/curves.ts';
 import { cdfFromValues, type CdfCurve } from '../../../src-main/api/index.ts';
-import type { DistributionMetric } from '../../../src-main/explain/charts/distribution-metrics.ts';
+import type {
+  DistributionMetric,
+  LatencyMetric,
+} from '../../../src-main/explain/charts/distribution-metrics.ts';
 import {
+  isLatencyMetric,
   listLeaderlessDurationsMs,
   getElectionMetric,
 } from '../../../src-main/explain/charts/distribution-metrics.ts';
@@ -16,6 +20,11 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useOverlaidCurvesStore } from './overlay-store.ts';
 import type { OverlaidRun } from './overlay-store.ts';
+
+export interface Percentile {
+  readonly ms: number;
+  readonly isLowerBound: boolean;
+}
 
 /** One curve of the distribution chart, with the statistics for its table row. */
 interface RunLatencyCurve {
@@ -27,45 +36,60 @@ interface RunLatencyCurve {
   readonly run: OverlaidRun | null;
   /** The sample size. Null for published curves, where it is unknown. */
   readonly values: number | null;
-  readonly p50: number | null;
-  readonly p99: number | null;
-  /** The length so far of an outage that never ended. Values from this one upwards are lower bounds. */
-  readonly boundMs?: number | undefined;
-  /** The Kolmogorov–Smirnov distance from the open run's curve. Null for the open run itself. */
+  readonly p50: Percentile | null;
+  readonly p99: Percentile | null;
+  /** The number of values that are only lower bounds. They get no step, so the curve then ends below 1. */
+  readonly bounds: number;
+  /** The Kolmogorov–Smirnov distance from the open run's curve. Null for the open run itself, and with lower bounds. */
   readonly distance: number | null;
 }
 
-type Measured = Pick<LatencyData, 'elections' | 'leaderless' | 'measuredEndNs' | 'classes' | 'whole'>;
+type Measured = Pick<LatencyData, 'elections' | 'leaderless' | 'measuredEndNs' | 'clients'>;
+type Distribution = Pick<RunLatencyCurve, 'curve' | 'values' | 'p50' | 'p99' | 'bounds'>;
 
-function valuesOf(
+function listValues(
   { elections, leaderless, measuredEndNs }: Measured,
-  subject: Exclude<DistributionMetric, 'operation'>,
-): number[] {
-  if (subject === 'leaderless') return listLeaderlessDurationsMs(leaderless, measuredEndNs);
-  return elections.flatMap((row) => getElectionMetric(row, subject) ?? []);
+  subject: Exclude<DistributionMetric, LatencyMetric>,
+): Percentile[] {
+  if (subject === 'leaderless')
+    return listLeaderlessDurationsMs(leaderless, measuredEndNs).map((ms, at) => ({
+      ms,
+      isLowerBound: leaderless[at]?.toNs === null,
+    }));
+  return elections.flatMap((row) => {
+    const ms = getElectionMetric(row, subject);
+    return ms === null ? [] : { ms, isLowerBound: subject === 'downtime' && row.isDowntimeOpen === true };
+  });
 }
 
-type Distribution = Pick<RunLatencyCurve, 'curve' | 'values' | 'p50' | 'p99' | 'boundMs'>;
-
-function describeCurve(curve: CdfCurve, values: number | null): Distribution {
-  return { curve, values, p50: getQuantileFromCdf(curve, 0.5), p99: getQuantileFromCdf(curve, 0.99) };
+/** @param least The curve with each lower bound at its value. */
+function describeCurve(curve: CdfCurve, values: number | null, least = curve, bounds = 0): Distribution {
+  const [p50 = null, p99 = null] = [0.5, 0.99].map((share) => {
+    const ms = getQuantileFromCdf(least, share);
+    return ms === null ? null : { ms, isLowerBound: ms !== getQuantileFromCdf(curve, share) };
+  });
+  return { curve, values, p50, p99, bounds };
 }
 
-/** Returns the distribution of a metric in a run. Operations have the same percentiles as in the key metrics. */
+/** Returns the distribution of a metric in a run. Latencies have the same percentiles as the key metrics. */
 export function measureDistribution(of: Measured, subject: DistributionMetric): Distribution {
-  if (subject === 'operation')
+  if (isLatencyMetric(subject)) {
+    if (!of.clients) return describeCurve([], 0);
+    const kind = subject === 'read' ? 'reads' : 'writes';
+    const { count, unanswered, p50, p99 } = of.clients.measures[kind];
     return {
-      curve: cdfFromBuckets(of.classes),
-      values: of.classes.reduce((sum, { count }) => sum + count, 0),
-      p50: of.whole?.p50Ms ?? null,
-      p99: of.whole?.p99Ms ?? null,
+      curve: cdfFromBuckets(of.clients.latencies[kind]),
+      values: count,
+      p50: p50 && { ms: p50.ns / 1e6, isLowerBound: p50.isLowerBound },
+      p99: p99 && { ms: p99.ns / 1e6, isLowerBound: p99.isLowerBound },
+      bounds: unanswered,
     };
-  const values = valuesOf(of, subject);
-  const isOpen = subject === 'leaderless' && of.leaderless.at(-1)?.toNs === null;
-  return {
-    ...describeCurve(cdfFromValues(values), values.length),
-    ...(isOpen && { boundMs: values.at(-1) }),
-  };
+  }
+  const values = listValues(of, subject);
+  const exact = values.flatMap(({ ms, isLowerBound }) => (isLowerBound ? [] : ms));
+  const bounds = values.length - exact.length;
+  const least = cdfFromValues(values.map(({ ms }) => ms));
+  return describeCurve(cdfFromValues(exact, bounds), values.length, least, bounds);
 }
 
 /** Computes the distribution of the open run, followed by those of the overlays. */
@@ -101,7 +125,7 @@ export function useRunLatencyCurves(
         colour: appearance.tokens.curve(at + 1),
         published: rest.values === null,
         distance:
-          curve === ours.curve
+          curve === ours.curve || rest.bounds + ours.bounds > 0
             ? null
             : (rest.values === null ? computeKsDistanceToSparseCdf : computeKsDistance)(ours.curve, curve),
       }));

@@ -21,7 +21,8 @@ export function useWritesAnswer(data: () => LatencyData | null): Loader<WritesAn
   return usePacedLoader(
     () => {
       const shown = data();
-      return shown && hasOperations(shown) ? [shown.kinds.hasWrites, shown.classes.length > 0] : null;
+      if (!shown || !hasOperations(shown)) return null;
+      return [shown.kinds.hasWrites, shown.buckets.some(({ acknowledged }) => acknowledged > 0)];
     },
     () => {
       // The stored incidents of a live run change with its faults and leaders, but not with its latency.

@@ -55,7 +55,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     clientImpact: ranges,
     writeTimings: [10, 1_000].map((limit) => ({ ranges, limit })),
     slowSyncs: [{ fromNs: 0, toNs: 1e10 }],
-    operationTaking: [{ fromNs: 0, toNs: 1e10 }],
+    operationTaking: [{ fromNs: 0, toNs: 1e10, isRead: false }],
     tablePage: TABLE_NAMES.flatMap((table) =>
       times.map((atNs, at) => ({ table, start: getPositionAt(atNs), isBackward: at % 2 === 1, limit: 20 })),
     ),

@@ -91,7 +91,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await expectNoRaftTerms(page, page.getByLabel('Measure'));
     await page.getByRole('radio', { name: 'Writes' }).click();
     await page.getByRole('button', { name: 'Distribution', exact: true }).click();
-    await expectNoRaftTerms(page, page.getByText('p99 latency'));
+    await expectNoRaftTerms(page, page.getByText('write latency, p99'));
     await go(page, { view: 'checks', at });
     const judged = page.locator('[data-rule="election-safety"]', { hasText: 'holds' });
     await expectNoRaftTerms(page, judged);

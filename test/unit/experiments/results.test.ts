@@ -333,9 +333,14 @@ describe('the SQL shown with a chart of a run', () => {
     const drawn = opened
       .query('operationBuckets', whole)
       .buckets.filter(({ acknowledged }) => acknowledged > 0);
-    const { classes } = opened.query('latencies', {});
+    const clients = {
+      measures: opened.query('clientMeasures', {}),
+      latencies: opened.query('latencies', {}),
+    };
+    const data = { measuredEndNs: Number.MAX_SAFE_INTEGER, clients };
+    const { classes } = clients.latencies.writes;
     const largest = classes.at(-1)?.toMs ?? 0;
-    const { operation } = opened.query('operationTaking', { fromNs: 0, toNs: largest * 1e6 });
+    const { operation } = opened.query('operationTaking', { fromNs: 0, toNs: largest * 1e6, isRead: false });
     opened.close();
 
     expect(ask(ELECTIONS_SQL, trace).map((row) => [row['leader'], row['detection_ms']])).toEqual(
@@ -351,7 +356,7 @@ describe('the SQL shown with a chart of a run', () => {
         longest_ms: maxMs,
       })),
     );
-    const took = ask(buildDistributionSql('operation', 0), trace);
+    const took = ask(buildDistributionSql('operation', data), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
     // The upper bound of a histogram bucket is at most 4.5% higher than any value in the bucket.
     const longestMs = Number(took.at(-1)?.['ms']);
@@ -359,7 +364,7 @@ describe('the SQL shown with a chart of a run', () => {
     expect(longestMs).toBeGreaterThan(largest / 1.045);
     expect(((operation?.completedNs ?? 0) - (operation?.dueNs ?? 0)) / 1e6).toBeCloseTo(longestMs, 9);
     for (const part of ['election', 'detection', 'campaign', 'firstCommit', 'downtime'] as const)
-      expect(ask(buildDistributionSql(part, Number.MAX_SAFE_INTEGER), trace)).toHaveLength(
+      expect(ask(buildDistributionSql(part, data), trace)).toHaveLength(
         elections.filter(({ previousLeader }) => previousLeader !== null).length,
       );
   });

@@ -181,7 +181,7 @@ describe('the manual’s page on the trace format', () => {
     >[];
   };
   const recordedSql = `SELECT number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns,
-    first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, event FROM election ORDER BY number`;
+    first_commit_ns, detection_ms, campaign_ms, first_commit_ms, split_votes, event FROM election ORDER BY number`;
 
   it('has SQL that derives the recorded elections from the events', () => {
     const computed = computedFrom(database);

@@ -88,13 +88,8 @@ function comparable(query: QueryName, answer: unknown): unknown {
         event,
       }),
     );
-  // Round the bucket bounds. They are computed by exponentiation, so their last digit depends on the system
-  // and the version of Node.
-  if (query === 'latencies')
-    return (answer as QueryResult<'latencies'>).classes.map(({ toMs, count }) => [
-      toMs.toPrecision(12),
-      count,
-    ]);
+  // Earlier versions mixed reads with writes, over the whole trace.
+  if (query === 'latencies') return {};
   // Earlier versions left out some of the lost messages.
   if (query === 'traffic') {
     const traffic = answer as QueryResult<'traffic'>;

@@ -60,10 +60,13 @@ describe('a cumulative distribution', () => {
   });
 
   it('can be built from histogram buckets, and compared with points by the largest distance', () => {
-    const curve = cdfFromBuckets([
-      { toMs: 1, count: 3 },
-      { toMs: 2, count: 1 },
-    ]);
+    const curve = cdfFromBuckets({
+      count: 4,
+      classes: [
+        { toMs: 1, count: 3 },
+        { toMs: 2, count: 1 },
+      ],
+    });
     expect(curve.map(({ share }) => share)).toEqual([0.75, 1]);
     expect(computeKsDistanceToSparseCdf(curve, [{ value: 1, share: 0.5 }])).toBe(0.25);
     expect(computeKsDistanceToSparseCdf(curve, [])).toBeNull();

@@ -10,7 +10,6 @@ import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { chooseRunBuckets } from '../../../src-renderer/features/latency/run-buckets.ts';
 import { measureDistribution } from '../../../src-renderer/features/latency/run-distributions.ts';
 import { buildDistributionSql } from '../../../src-renderer/features/latency/trace-sql.ts';
 
@@ -46,25 +45,20 @@ it.each([1, 2, 3])(
   async (seed) => {
     const file = await simulate(seed);
     const trace = openTrace(file);
-    const { durationNs } = trace.query('info', {});
-    const [whole = null] = trace.query('operationBuckets', chooseRunBuckets(durationNs).whole).buckets;
-    const { classes } = trace.query('latencies', {});
+    const clients = { measures: trace.query('clientMeasures', {}), latencies: trace.query('latencies', {}) };
+    const data = { elections: [], leaderless: [], measuredEndNs: 0, clients };
     trace.close();
     const database = openDatabase(file, { readonly: true });
-    const rows = database.prepare(buildDistributionSql('operation', 0)).all() as {
+    const rows = database.prepare(buildDistributionSql('operation', data)).all() as {
       ms: number;
       share: number;
     }[];
     database.close();
     const exact = (share: number): number => rows.find((row) => row.share >= share - 1e-9)?.ms ?? NaN;
 
-    const { curve, ...table } = measureDistribution(
-      { elections: [], leaderless: [], measuredEndNs: 0, classes, whole },
-      'operation',
-    );
+    const { curve, ...table } = measureDistribution(data, 'operation');
     expect(rows.length).toBeGreaterThanOrEqual(150);
-    expect(whole).toMatchObject({ p50Ms: exact(0.5), p99Ms: exact(0.99) });
-    expect(table).toEqual({ values: rows.length, p50: exact(0.5), p99: exact(0.99) });
+    expect(table).toMatchObject({ values: rows.length, p50: { ms: exact(0.5) }, p99: { ms: exact(0.99) } });
     for (let percent = 1; percent <= 100; percent++) {
       const drawn = getQuantileFromCdf(curve, percent / 100) ?? NaN;
       expect(Math.abs(drawn / exact(percent / 100) - 1), `p${percent}`).toBeLessThan(0.022);

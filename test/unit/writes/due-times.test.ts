@@ -37,7 +37,17 @@ it('gives one latency in the sentence, the chart, the bars and the waterfall', a
     const path = rows.filter(({ isOnPath }) => isOnPath);
     expect(path.reduce((sum, { text }) => sum + Number.parseFloat(text), 0)).toBeCloseTo(buckets[0].p50Ms, 0);
 
-    expect((await loadWritesAnswer(ask)).sentence.match(/cluster's answer took/g)).toHaveLength(1);
+    const { operation: ringed } = await ask('operationAtQuantile', {
+      fromNs,
+      toNs,
+      quantile: 0.5,
+      writesOnly: true,
+      byInvocation: true,
+    });
+    expect((ringed.completedNs - ringed.dueNs) / 1e6).toBe(duringMs);
+    const measured = await ask('latencyParts', { fromNs: 0, toNs: 1e12, measuredOnly: true });
+    expect(measured.acknowledged).toBe((await ask('clientMeasures', {})).writes.acknowledged);
+    expect((await loadWritesAnswer(ask)).sentence.match(/cluster typically answered/g)).toHaveLength(1);
   });
 });
 

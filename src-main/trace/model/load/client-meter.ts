@@ -98,6 +98,11 @@ export class ClientMeter {
     return this.#findLongest(this.#listRows([range]), this.#listUnsent([range]));
   }
 
+  /** Returns the latencies from which `measure` takes its percentiles. */
+  listLatencies(ranges: readonly TimeInterval[], isRead: boolean): LatencySample {
+    return this.#toSample(this.#listRows(ranges), this.#listUnsent(ranges), isRead);
+  }
+
   #listRows(ranges: readonly TimeInterval[]): Uint32Array {
     const operations = this.#operations;
     const [first, end] = operations.findRows(
@@ -133,29 +138,44 @@ export class ClientMeter {
     return this.#operations.getEndedNs(row) - this.#operations.getDueNs(row);
   }
 
-  #measureKind(all: Uint32Array, allUnsent: readonly UnsentOperations[], isRead: boolean): OperationMeasures {
+  #toSample(all: Uint32Array, allUnsent: readonly UnsentOperations[], isRead: boolean): LatencySample {
     const operations = this.#operations;
     const latenciesNs = new Float64Array(all.length);
     const waitsNs: Nanoseconds[] = [];
-    let [answered, acknowledged] = [0, 0];
+    let answered = 0;
     for (const row of all) {
       if (operations.isRead(row) !== isRead) continue;
       if (operations.isAnswered(row)) latenciesNs[answered++] = this.#getLatencyNs(row);
       else waitsNs.push(this.#waits.getUnansweredWait(row).waitedNs);
-      if (operations.isAcknowledged(row)) acknowledged++;
     }
-    const sample: LatencySample = {
+    return {
       answeredNs: latenciesNs.subarray(0, answered).sort(),
       unansweredNs: sortAscending(waitsNs),
       unsent: allUnsent.filter((unsent) => unsent.isRead === isRead),
     };
+  }
+
+  #measureKind(all: Uint32Array, allUnsent: readonly UnsentOperations[], isRead: boolean): OperationMeasures {
+    const operations = this.#operations;
+    const sample = this.#toSample(all, allUnsent, isRead);
+    let acknowledged = 0;
+    for (const row of all)
+      if (operations.isRead(row) === isRead && operations.isAcknowledged(row)) acknowledged++;
     const [p50 = null, p99 = null, max = null] = [0.5, 0.99, 1].map((share) => {
       const latency = getPercentile(sample, share);
       return latency && this.#addOperation(latency, all, isRead);
     });
     const count = countOperations(sample);
-    const unanswered = count - answered;
-    return { count, unanswered, unsent: unanswered - waitsNs.length, acknowledged, p50, p99, max };
+    const unanswered = count - sample.answeredNs.length;
+    return {
+      count,
+      unanswered,
+      unsent: unanswered - sample.unansweredNs.length,
+      acknowledged,
+      p50,
+      p99,
+      max,
+    };
   }
 
   #addOperation(latency: Latency, rows: Uint32Array, isRead: boolean): Latency {

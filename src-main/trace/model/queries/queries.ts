@@ -204,6 +204,13 @@ export interface TraceClientMeasures extends WindowMeasures {
   readonly typicalWrite: OperationId | null;
 }
 
+export interface LatencyHistogram {
+  /** The number of operations, including those without an answer. */
+  readonly count: number;
+  /** The answered operations, in ascending order of latency. A bucket's upper bound is 4.4% above its lower bound. */
+  readonly classes: readonly { readonly toMs: number; readonly count: number }[];
+}
+
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
 interface TraceQueries {
   /** Answers the first queries in order: at least one, and as many as fit in a time limit. Ask again for the rest. */
@@ -314,12 +321,9 @@ interface TraceQueries {
   operationKinds: { hasReads: boolean; hasWrites: boolean; isPartial: boolean };
   /** Returns the operation at a quantile of latency, among those that were acknowledged in the time range. */
   operationAtQuantile: { operation: OperationRow | null };
-  /**
-   * Returns the latency histogram of all acknowledged operations, in ascending order. The buckets are
-   * contiguous, and each upper bound is 4.4% higher than the previous one.
-   */
-  latencies: { classes: { toMs: number; count: number }[] };
-  /** Returns the slowest acknowledged operation whose latency is above `fromNs` and at most `toNs`. */
+  /** Returns the distributions behind the percentiles of `clientMeasures`, for the run's window. */
+  latencies: { writes: LatencyHistogram; reads: LatencyHistogram };
+  /** Returns the slowest answered operation of the run's window whose latency is above `fromNs` and at most `toNs`. */
   operationTaking: { operation: OperationRow | null };
   /**
    * Returns each node's commit index at the end of each time bucket, or null if it did not advance in that

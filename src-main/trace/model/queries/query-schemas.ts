@@ -142,6 +142,8 @@ export const querySchemas = {
     sample: z.number().int().min(1).optional(),
     /** Measures only the cluster's answer, without the wait for a free client. */
     answerOnly: z.boolean().optional(),
+    /** Keeps only the writes of the run's measured time. */
+    measuredOnly: z.boolean().optional(),
   }),
   electionRounds,
   electionMessages: z.strictObject({ election: z.number().int().min(1) }),
@@ -166,9 +168,15 @@ export const querySchemas = {
     ...span,
     quantile: z.number().min(0).max(1),
     writesOnly: z.boolean(),
+    /** Selects the operations that were invoked in the range, as a slowdown does. */
+    byInvocation: z.boolean().optional(),
   }),
   latencies: nothing,
-  operationTaking: z.strictObject({ fromNs: z.number().min(0), toNs: z.number().min(0) }),
+  operationTaking: z.strictObject({
+    fromNs: z.number().min(0),
+    toNs: z.number().min(0),
+    isRead: z.boolean(),
+  }),
   commits: z.strictObject({ ...span, buckets }),
   marks: z.strictObject({
     ...span,

@@ -156,8 +156,6 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       campaign_ms: 'the time from the first candidacy until the leader was elected',
       first_commit_ms:
         'the time from the election to the first commit; null if the leader committed nothing. The failover then ends with the election only if there was nothing to commit',
-      downtime_ms:
-        'how long clients waited: the longest time between two consecutive acknowledgements (`complete` with `ok`) that overlaps this failover. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
       split_votes:
         'the number of terms since the previous leader that had no winner, and two or more candidates before this election was won',
       candidates: 'the nodes that were candidates between the previous leader and this election',

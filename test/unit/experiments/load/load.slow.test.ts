@@ -224,7 +224,9 @@ describe('one run', () => {
     expect(diagnosis.backlog).toBeUndefined();
     expect(diagnosis.slowdowns[0].answerMs).toBeCloseTo(101, 0);
     expect(text).toMatch(/A typical write took 1\.\d+ s instead of/);
-    expect(text).toContain("The load was not sustained: the cluster's answer took 101 ms, and the rest was");
+    expect(text).toContain(
+      'The load was not sustained: the cluster typically answered in 101 ms, and the rest was',
+    );
     expect(text).not.toContain('Throughput fell');
     const { stdout } = await callCli('what-if', file, '--nodes', '5', '--trials', '2');
     expect(toOneLine(stdout)).toMatch(/two parts: 3\.6\d s waiting for a free client/);

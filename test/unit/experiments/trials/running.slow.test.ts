@@ -70,11 +70,10 @@ describe('a simulated trial', () => {
     expect(await recordSimulatedTrial(experiment(), key, trace)).toEqual(trial);
     const database = openDatabase(trace, { readonly: true });
     const [row] = database
-      .prepare('SELECT detection_ms + campaign_ms AS ms, downtime_ms FROM election WHERE lost_ns IS NOT NULL')
-      .all() as { ms: number; downtime_ms: number }[];
+      .prepare('SELECT detection_ms + campaign_ms AS ms FROM election WHERE lost_ns IS NOT NULL')
+      .all() as { ms: number }[];
     database.close();
     expect(row?.ms).toBeCloseTo(Number(trial.readings['election']), 9);
-    expect(row?.downtime_ms).toBeCloseTo(Number(trial.readings['downtime']), 9);
   });
 });
 

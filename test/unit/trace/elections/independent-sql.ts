@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sqlIn } from '../../../golden/docs/sql.ts';
 
-const PARTS = `number, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes`;
+const PARTS = `number, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, split_votes`;
 
 interface Period {
   from_ns: number;

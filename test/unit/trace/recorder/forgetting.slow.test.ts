@@ -126,7 +126,6 @@ describe('a trace that retains only time windows', () => {
       lanes: trace.query('lanes', all),
       faults: trace.query('faults', {}),
       totals: { ...trace.query('totals', {}), findings: [] },
-      latencies: trace.query('latencies', {}),
       traffic: trace.query('traffic', { ...all, buckets: 11, limit: 0, heartbeats: true }).haze,
       commits: trace.query('commits', { ...all, buckets: 11 }),
       operations: trace

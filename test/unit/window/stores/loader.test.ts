@@ -111,9 +111,8 @@ describe('a loader', () => {
 it('loads the Latency view for a run that was opened while the previous one was loading', async () => {
   lab.setRuns(summary(), summary({ runId: OTHER_RUN, durationNs: 3e9 }));
   const slow = Promise.withResolvers<unknown>();
-  lab.onQuery('operationBuckets', () => ({ buckets: [] }));
+  lab.onQuery('operationBuckets', () => slow.promise);
   lab.onQuery('operationKinds', () => ({ hasReads: false, hasWrites: true, isPartial: false }));
-  lab.onQuery('latencies', () => slow.promise);
   lab.onQuery('events', () => ({ events: [], total: 0 }));
   lab.onQuery('info', () => ({ coverage: FULL_COVERAGE, durationNs: 3e9, nodes: [] }));
   await useRunStore().open(RUN);
@@ -121,7 +120,7 @@ it('loads the Latency view for a run that was opened while the previous one was 
   await pass(0);
   await useRunStore().open(OTHER_RUN);
   await pass(0);
-  slow.resolve({ classes: [] });
+  slow.resolve({ buckets: [] });
   await pass(1_000);
   expect([error.value, data.value?.endNs]).toEqual([null, 3e9]);
 });

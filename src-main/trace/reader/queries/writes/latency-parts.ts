@@ -7,25 +7,29 @@ import type { CompletedWrite, LatencyParts, WriteSample } from '../../../model/w
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { OPERATION_COLUMNS } from '../clients/operations.ts';
 import { readWriteLegs } from './write-path.ts';
-import { ANSWERED_FLAG } from '../clients/read-clients.ts';
+import { ANSWERED_FLAG, readClients } from '../clients/read-clients.ts';
 import { SAMPLED_WRITES, sampleWrites } from '../clients/sample-writes.ts';
 
 const FOLLOWED_MAX = 50;
 const LISTED_MAX = 5;
 /** In a live run, an open write may still get its answer. */
 const UNACKNOWLEDGED = `NOT ${ANSWERED_FLAG} AND (outcome <> 'open' OR NOT ?)`;
+const OVERLAPS = '(completed_ns IS NULL OR completed_ns >= ?) AND due_ns <= ?';
 
 export function queryLatencyParts(
   trace: QueryableTrace,
-  { fromNs, toNs, sample, answerOnly = false }: QueryParams<'latencyParts'>,
+  { fromNs, toNs, sample, answerOnly = false, measuredOnly }: QueryParams<'latencyParts'>,
 ): LatencyParts {
   const range = sampleWrites(trace, { fromNs, toNs }, sample ?? Infinity).values;
+  const measured = measuredOnly ? readClients(trace).window : { fromNs: -Infinity, toNs: Infinity };
   const start = answerOnly ? 'invoked_ns' : 'due_ns';
   const rank = (where: string, ...values: number[]): number[] =>
     trace
-      .statement(`SELECT key ${SAMPLED_WRITES} AND ${where} ORDER BY completed_ns - ${start} DESC`)
+      .statement(
+        `SELECT key ${SAMPLED_WRITES} AND ${OVERLAPS} AND ${where} ORDER BY completed_ns - ${start} DESC`,
+      )
       .pluck()
-      .all(...range, ...values) as number[];
+      .all(...range, measured.fromNs, measured.toNs, ...values) as number[];
   const ranked = rank(`outcome = 'ok'`);
   const unacknowledged = rank(UNACKNOWLEDGED, Number(trace.shared));
   const between = (from: number, to: number): WriteSample | null =>
