@@ -69,12 +69,12 @@ fix:
     nodes form a majority without it. This is a workaround: the disk is no faster.
   with:
     expect:
-      - writeLatency: { p50: { atMost: 300ms }, during: slow }
+      - writeLatency: { p50: { atMost: 300ms } }
       - leaderChanges: { atLeast: 1, during: slow }
       - acknowledgedWritesLost: 0
       - noFinding: true
   edits:
-    - { after: { wait: { operations: 1 } }, insert: [{ transfer: follower }] }
+    - { after: { wait: { operations: 1 } }, insert: [{ transfer: follower }, { after: 1s, measure: start }] }
   notes:
     - after: { as: slow }
       title: The disk of $slow becomes slow
@@ -87,5 +87,8 @@ fix:
       highlight: [$new, $slow]
     - after: { wait: slow is over }
       title: Writes were fast again
-      text: The disk of $slow was slow for the same 20 s, but the median write took less than 300 ms.
+      text: >-
+        Until the transfer, writes took seconds, as before. The measured time starts a second after the transfer,
+        when the waiting writes have been answered. In that time, the median write took less than 300 ms, although
+        the disk of $slow was still slow.
       highlight: [$new]

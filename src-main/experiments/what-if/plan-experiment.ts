@@ -146,6 +146,7 @@ function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
     subject: 'The fix',
     detail: 'the fix',
     price: entry.fix.price,
+    isRemedy: entry.fix.edits.some((edit) => 'insert' in edit),
   };
   const variants = {
     baseline: createBaseline(readDraft(failing.text), model),

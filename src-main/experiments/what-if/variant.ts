@@ -10,6 +10,8 @@ export interface Label {
   readonly subject: string;
   /** Set if the price does not follow from the settings. */
   readonly price?: string | undefined;
+  /** True for a step that an operator takes during the incident, which can end it but not prevent it. */
+  readonly isRemedy?: boolean;
 }
 
 /** The incident with one setting. */

@@ -149,7 +149,7 @@ function describeFix({ change, sample }: Judgement, { baseline, baselineRow }: C
   );
   return outcome === 'hurts' && change.effects.includes(PREVENTS_ELECTION)
     ? `prevented the election, but writes would have stopped for ${formatChangedMs(baselineRow.unavailableMs.p50 ?? 0, change.unavailableMs.p50 ?? 0)}`
-    : 'prevented this incident';
+    : `${sample.variant.isRemedy ? 'ended' : 'prevented'} this incident`;
 }
 
 function describeShorterOutage(

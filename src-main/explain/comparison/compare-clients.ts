@@ -85,8 +85,8 @@ export function compareClients(runA: CheckedRun, runB: CheckedRun): ClientCompar
     'no-leader': either((one) => one.hadNoLeader),
     'open-outage': either(({ outages }) => outages.open !== null),
     'long-wait': either((one, other) => hasLongWait(one) && waitsLonger(one.wait, other.wait)),
-    'longest-outage': either((one, other) => isLonger(one.outages.longest, other.outages.longest)),
-    'outage-sum': either((one, other) => isLonger(one.outages.sum, other.outages.sum)),
+    'longest-outage': either((one, other) => isGraver(one.outages.longest, other.outages.longest, other)),
+    'outage-sum': either((one, other) => isGraver(one.outages.sum, other.outages.sum, other)),
     unacknowledged: either((one, other) => failsMoreWrites(one.writes, other.writes)),
     wait: operations >= WRITES_MIN && either((one, other) => waitsLonger(one.wait, other.wait)),
     median:
@@ -127,10 +127,13 @@ function findClientViolation({ verdict, findings, writes }: CheckedRun): ClientR
   return verdict === null || writes === null ? 'unknown' : 'none';
 }
 
-/** A lower bound can show that an outage was longer than another, but never that it was shorter. */
-function isLonger(one: OutageTime, other: OutageTime): boolean {
+/**
+ * A lower bound can show that an outage was longer than another, but never that it was shorter. An outage that is
+ * shorter than a typical write of the other run is the lesser harm.
+ */
+function isGraver(one: OutageTime, other: OutageTime, { writes }: ClientResult): boolean {
   if (one.certainty === 'unknown' || other.certainty !== 'exact') return false;
-  return one.ns > 0 && one.ns >= NOTABLE_RATIO * other.ns;
+  return one.ns > (writes?.p50?.ns ?? 0) && one.ns >= NOTABLE_RATIO * other.ns;
 }
 
 function failsMoreWrites(one: OperationMeasures | null, other: OperationMeasures | null): boolean {

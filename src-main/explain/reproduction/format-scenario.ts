@@ -34,6 +34,8 @@ export function formatScenario(outline: ScenarioOutline): string {
   const { title, size, profile, settings, leader, faults, model, assumptions } = outline;
   const { electionTimeoutMs, heartbeatMs, preVote } = settings;
   const actions = faults.flatMap(listActions).sort(([a], [b]) => a - b);
+  // A transfer is no fault, so it would not start the measured time.
+  if (actions[0]?.[1].startsWith('transfer')) actions.unshift([actions[0][0], 'measure: start']);
   // Long enough for every timer to expire twice, and for the last slow write to end.
   const quietMs = Math.max(2 * electionTimeoutMs.max, 2_000);
   // A real fault is not aligned with the leader's heartbeats and quorum checks.

@@ -63,6 +63,12 @@ describe('the sentence of a comparison', () => {
     expect(say({ ...crash, verdict: null }, lossy)).toContain('it is unknown whether A lost any');
   });
 
+  it('does not call a brief transfer worse than writes that are always slower', async () => {
+    const transferred = await simulate([{ after: '500ms', transfer: 'follower' }, END], LOAD);
+    expect(transferred.outages).toHaveLength(1);
+    expect(say(slow, transferred)).toMatch(/^A typical write took 4\d\.\d ms in A/);
+  });
+
   it('gives the wait of clients first if the outages understate it', async () => {
     const stranded = [put('red'), { isolate: 'n1' }, put('blue', { node: 'n1', only: true }), END];
     const waiting = await simulate(stranded, { cluster: { nodes: 3, protocol: 'basic-paxos' } });
