@@ -5,8 +5,9 @@ import { LATENCY_MEASURES } from './latency-measures.ts';
 
 /** The views `measured` (the window), `setup`, `workload` and `waited` (each operation of the window, sent or not). */
 export const WINDOW_VIEWS_SQL = `CREATE TEMP VIEW command AS SELECT at_ns, seq, body ->> '$.command.kind' AS name, body ->> '$.origin' AS origin, body -> '$.command' AS command
-FROM trial WHERE kind = 'operator' AND source = 'lab' AND body ->> '$.refused' IS NULL;
-CREATE TEMP VIEW fault_start AS SELECT at_ns FROM trial WHERE kind = 'fault-started' UNION ALL SELECT at_ns FROM command WHERE name = 'zero-fault';
+FROM trial_time JOIN event ON at_ns BETWEEN begin_ns AND end_ns WHERE kind = 'operator' AND source = 'lab' AND body ->> '$.refused' IS NULL;
+CREATE TEMP VIEW fault_start AS SELECT at_ns FROM trial_time JOIN event ON at_ns BETWEEN begin_ns AND end_ns WHERE kind = 'fault-started'
+UNION ALL SELECT at_ns FROM command WHERE name = 'zero-fault';
 CREATE TEMP VIEW measured AS WITH marked AS MATERIALIZED (
   SELECT begin_ns, end_ns, (SELECT min(at_ns) FROM fault_start) AS fault_ns,
     (SELECT min(at_ns) FROM command WHERE name = 'measure' AND command ->> '$.edge' = 'start') AS start_ns,

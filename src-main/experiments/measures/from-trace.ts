@@ -19,6 +19,7 @@ export function readMeasuresFromTrace(
   if (missing.size === 0) return readings;
   trace.exec(MEASURE_VIEWS_SQL);
   for (const query of MEASURE_QUERIES) {
+    if (missing.size === 0) break;
     const statement = trace.prepare(query);
     const wanted = statement.columns().filter(({ name }) => missing.delete(name));
     if (wanted.length === 0) continue;

@@ -24,7 +24,8 @@ export function getOperationKind(measure: string): OperationKind | undefined {
 /** True if the measure describes the measured window. The others describe one failover, or the whole trial. */
 export function isOfWindow(measure: string): boolean {
   return (
-    ['unavailable', 'leaderChanges', 'downtime'].includes(measure) || getOperationKind(measure) !== undefined
+    ['unavailable', 'leaderChanges', 'downtime', 'clusterMessages'].includes(measure) ||
+    getOperationKind(measure) !== undefined
   );
 }
 

@@ -22,7 +22,7 @@ import { WINDOW_VALUES } from './window-values.ts';
  * before the new leader commits, so only a lost quorum explains its value.
  */
 export function isExplainedByOutage(id: string): boolean {
-  return isOfWindow(id) && id !== 'leaderChanges';
+  return id === 'unavailable' || id === 'downtime' || getOperationKind(id) !== undefined;
 }
 
 /** @param all Everything that the trial has measured. */

@@ -477,8 +477,8 @@ function describeFailure(error: unknown): string {
     : getErrorMessage(error);
 }
 
-function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
-  return wait !== undefined || expect !== undefined || names !== undefined;
+function onlyObserves({ wait, expect, let: names, measure }: ScenarioStep): boolean {
+  return (wait ?? expect ?? names ?? measure) !== undefined;
 }
 
 function startsLastingEffect(step: ScenarioStep): boolean {

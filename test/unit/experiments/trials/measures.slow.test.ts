@@ -67,11 +67,15 @@ describe('the SQL of the measures', () => {
         const row = database.prepare(query).get() as Record<string, number | null>;
         for (const [measure, value] of Object.entries(row)) {
           if (MEASURES_BY_ID.has(measure)) told.add(measure);
-          // Skip measures that have no `gauge` (incremental collector). They are computed by this same SQL,
+          // Skip measures that need a trace. They are computed by this same SQL,
           // so comparing them would prove nothing; `known-answers.test.ts` tests them.
-          if (MEASURES_BY_ID.get(measure)?.gauge === undefined) continue;
+          if (MEASURES_BY_ID.get(measure)?.isUntraced === undefined) continue;
           const reading = result.readings[measure];
-          if (value === null) expect(reading, measure).toBeNull();
+          const atLeast = row[`${measure}AtLeast`] ?? null;
+          if (value === null)
+            expect(reading, measure).toEqual(
+              atLeast === null ? null : { atLeast: expect.closeTo(atLeast, 4) },
+            );
           else expect(reading, `${measure} of trial ${result.point}`).toBeCloseTo(value, 6);
         }
       }
