@@ -43,7 +43,7 @@ export async function simulateCase(
   const measures = one.quantity === 'failover' ? (['leaderless'] as const) : experiment.measures;
   const values = await runTrials(
     one,
-    { ...selectPoint(one, experiment), trials, measures, traces: 'none' },
+    { ...selectPoint(one, experiment), trials, measures, traces: 'none', checkRules: false },
     text,
   );
   const value = summarizeTrials(one.quantity, values);

@@ -129,11 +129,11 @@ describe('an experiment', () => {
     );
   });
 
-  it('begins with lost writes, even if they are not its first measure', async () => {
+  it('begins with the violation and the lost writes, even if they are not its first measure', async () => {
     const steps =
       '{ lyingDisk: all }, { workload: { clients: <x>, pause: 2ms to 12ms } }, { after: 50ms, powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }';
     expect(await runSweep({ measures: 'unavailable, lostWrites', values: '1', steps, trials: 2 })).toMatch(
-      /^Acknowledged writes were lost in 2 of 2 trials/,
+      /^Safety was violated in 2 of 2 checked trials[^.]*\. Acknowledged writes were lost in 2 of 2 trials/,
     );
   });
 });

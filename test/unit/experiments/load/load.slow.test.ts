@@ -99,7 +99,9 @@ describe('a sweep of the distance', () => {
     expect(rows[3].latencyParts.answerMs).toBeCloseTo(301, -1);
     expect(rows[3].measures.throughput.p50).toBeCloseTo(26, 0);
     expect(readFileSync(figure, 'utf8')).toContain('was not sustained');
-    expect(readFileSync(figure.replace('.svg', '.csv'), 'utf8')).toMatch(/Overloaded trials\s[^]*,2\s*$/);
+    expect(readFileSync(figure.replace('.svg', '.csv'), 'utf8')).toMatch(
+      /Overloaded trials,At least\s[^]*,2,[\d.]+\s*$/,
+    );
   });
 });
 

@@ -278,6 +278,8 @@ describe('the time in outages', () => {
       trials: 8,
       measures: ['unavailable', 'throughput'],
     });
-    expect(printed).toMatch(/^No trial had an outage up to sync = 700 ms.* throughput .* sync = 700 ms/);
+    expect(printed).toMatch(
+      /^With sync = 1,500 ms, 8 of 8 trials ended during an outage.* throughput .* sync = 700 ms/,
+    );
   });
 });

@@ -92,7 +92,7 @@ it('says that many groups are not checked, and how to check them', async () => {
 it.for([
   [0, 'a row in which nothing happened', '[20ms, 1s]', 'wait: 0ms'],
   [1, 'no value in any row', '[10ms, 20ms]', 'wait: 0ms'],
-  [1, 'a failed step', '[1s]', 'restart: leader'],
+  [1, 'a failed step', '[1s]', 'restart: killed'],
 ] as const)('exits with %i for %s', async ([code, name, pauses, step]) => {
   const body = `measures: [election]
 grid: { pause: ${pauses} }
@@ -190,6 +190,6 @@ scenario:
   // The p99 falls on an unanswered write.
   expect(stdout).toMatch(/commitLatencyP99.*\n.*\n +2 +≥ /);
   expect(stdout.replaceAll('\n', ' ')).toContain('No safety violation in 2 checked trials.');
-  expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
+  expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes,At least\r\n.*,0\.4[7-9]/);
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
 });
