@@ -202,7 +202,8 @@ inAnyWindow('the default answer', (open) => {
     await page
       .getByRole('button', { name: 'Run on real processes', disabled: false })
       .waitFor({ timeout: WAIT_MS });
-    await expectControls(page, 19);
+    // Four of them are the points of the chart.
+    await expectControls(page, 23);
     await expectWords(page, 140);
 
     await window.resize(1024, 700);

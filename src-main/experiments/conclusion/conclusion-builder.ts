@@ -3,7 +3,7 @@ import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import { findLimits, type LimitedPoint } from '../limits/find-limits.ts';
 import { planRealRun, type TimedPoint } from '../limits/plan-real-run.ts';
-import { readScenarioFacts, type ScenarioFacts } from '../limits/scenario-facts.ts';
+import { readScenarioFacts } from '../limits/scenario-facts.ts';
 import { FAILOVER_TIMES } from '../measures/elections.ts';
 import { describeSafety } from '../model/caveats.ts';
 import { renameLabels } from '../model/grid-point-names.ts';
@@ -111,7 +111,6 @@ export class ConclusionBuilder {
           engine,
           limits,
           shortestTimeout: FAILOVER_TIMES.has(measure.id) ? findShortestTimeout(points) : undefined,
-          placesLeader: points.every(({ facts }) => facts.steps.some(isTransferToNode)),
           others: others.map((other) => ({ measure: other, rows: this.listRows(other) })),
         }),
       ),
@@ -120,10 +119,6 @@ export class ConclusionBuilder {
       realRun: engine === 'simulation' && isComplete ? planRealRun(real, limits, canRunOn) : null,
     };
   }
-}
-
-function isTransferToNode({ transfer }: ScenarioFacts['steps'][number]): boolean {
-  return typeof transfer === 'string' && /^n\d+$/.test(transfer);
 }
 
 function findShortestTimeout(points: readonly LimitedPoint[]): number | undefined {

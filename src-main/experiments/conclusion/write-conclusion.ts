@@ -36,8 +36,6 @@ interface ConclusionContext {
   readonly limits?: readonly AppliedLimit[];
   /** If the grid varies the election timeout: the index of the fastest row among those with the shortest one. */
   readonly shortestTimeout?: number | undefined;
-  /** True if every scenario transfers leadership to a given node. */
-  readonly placesLeader?: boolean;
   /** The other measures, which are mentioned if they disagree. */
   readonly others?: readonly MeasuredRows[];
 }
@@ -50,7 +48,7 @@ export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
   isComplete: boolean,
-  { engine = 'simulation', limits = [], others = [], shortestTimeout, placesLeader }: ConclusionContext = {},
+  { engine = 'simulation', limits = [], others = [], shortestTimeout }: ConclusionContext = {},
 ): string[] {
   const rows = omitConstantLabels(all);
   const words = new MeasureWording(measure);
@@ -89,9 +87,6 @@ export function writeConclusion(
       .filter(Boolean)
       .join(' '),
     ...(hasLatencies ? [] : details),
-    placesLeader && (measure.id === 'unavailable' || measure.id === 'leaderChanges')
-      ? `The ${words.noun} includes the transfer with which the scenario places the leader.`
-      : '',
     describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
     tail,
     ...(isComplete ? describeOtherMeasures({ measure, rows }, sweeps, otherRows) : []),

@@ -92,9 +92,9 @@ inAnyWindow('a question', (open) => {
     await form.getByLabel('Varied parameter').selectOption('value size');
     await page.getByText(/This answers an earlier question:.*with load/).waitFor();
     await values.fill('16, 1024');
+    await button('Remove the second parameter').click();
     await button('Change').click();
     await form.getByLabel('Nodes', { exact: true }).fill('1');
-    await form.getByLabel('Trials for each point').fill('2');
     await values.press('Enter');
     await page.getByTestId('limits').getByText('no time for bytes').waitFor(WAIT);
     await button('Run on real processes').click(WAIT);

@@ -259,7 +259,7 @@ describe('a sweep of the rate', () => {
 });
 
 describe('the time in outages', () => {
-  it('is said to include the transfer that placed the leader', async () => {
+  it('does not include the transfer that placed the leader', async () => {
     const steps = [{ transfer: '<leader>' }, { after: '500ms', isolate: 'n1' }, { after: '1s', end: 'run' }];
     const scenario = { cluster: { nodes: 3 }, steps };
     const { conclusion } = await answer({
@@ -267,7 +267,9 @@ describe('the time in outages', () => {
       grid: { leader: ['n1', 'n2'] },
       measures: ['unavailable'],
     });
-    expect(conclusion[1]).toMatch(/includes the transfer with which the scenario places the leader/);
+    expect(conclusion).toEqual([
+      expect.stringMatching(/had an outage .* but in none with (leader = )?n2\.$/),
+    ]);
   });
 
   it('does not hide the writes that fail below its threshold', async () => {
