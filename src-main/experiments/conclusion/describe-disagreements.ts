@@ -139,7 +139,9 @@ export function describeOtherMeasures(
   sweeps: readonly Sweep[],
   others: readonly MeasuredRows[],
 ): string[] {
-  const hasEffect = sweeps.some(({ effect }) => effect !== null);
+  // A row whose outages never ended has no median, and so is in no sweep.
+  const hasOpenRow = primary.rows.some((row) => !hasMedian(row) && !row.isCensored && row.affected > 0);
+  const hasEffect = hasOpenRow || sweeps.some(({ effect }) => effect !== null);
   const level = (hasEffect ? LEVELS.withEffect : LEVELS.alone) / others.length;
   // A threshold must not suggest that all is well below it.
   const hasThreshold = hasEffect && new MeasureWording(primary.measure).event !== undefined;
