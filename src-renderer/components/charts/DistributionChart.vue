@@ -55,7 +55,7 @@ function toPlaces(points: readonly FigurePoint[], key: 'y' | 'low' | 'high'): { 
 function extendToCutOff({ points, cutOff }: ChartSeries): { x: number; y: number }[] {
   const places = toPlaces(points, 'y');
   if (cutOff === undefined) return places;
-  const start = places.length > 0 ? places : [{ x: Number(xAxis.value.min ?? 0), y: 0 }];
+  const start = places.length > 0 ? places : [{ x: Math.max(0, xAxis.value.min), y: 0 }];
   return [...start, { x: cutOff, y: places.at(-1)?.y ?? 0 }];
 }
 

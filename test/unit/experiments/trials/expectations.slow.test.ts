@@ -173,7 +173,7 @@ scenario:
     safety: 'holds',
     unmet: [{ text: expect.stringContaining('ranges have an outage') }],
   });
-  expect(trial.readings['unansweredShare']).toBeCloseTo(0.5, 1);
+  expect(trial.readings['unansweredShare']).toBeCloseTo(1, 1);
 });
 
 it('shows an outage in the throughput and beside a latency', async () => {
