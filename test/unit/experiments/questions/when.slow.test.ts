@@ -44,7 +44,6 @@ describe('the median', () => {
       ['failover', 'nodes', { values: '3', setup: { profile: 'etcd' } }],
       [[1_150, 1_400]],
     ],
-    ['the outage after two crashes', 2, ['unavailable', 'nodes'], [[2_990, 3_010], [2_990, 3_010], 0]],
     ['leader changes with and without PreVote', 3, ['leaderChanges', 'preVote'], [0, 3]],
     [
       'write latency with a delay',
@@ -96,6 +95,9 @@ describe('the median', () => {
       ],
     ],
   ])('of %s', (_, trials, question, expected) => expectRows('median', trials, question, expected));
+
+  it('of the outage after two crashes is a lower bound without a quorum', () =>
+    expectRows('medianAtLeast', 2, ['unavailable', 'nodes'], [[2_990, 3_010], [2_990, 3_010], 0]));
 });
 
 describe('the number of trials with', () => {
