@@ -95,7 +95,10 @@ const facts = computed(() => {
   const row = election.value;
   if (!row) return [];
   const { words, coverage } = run;
-  const covered = getMeasureCertainty('downtime', coverage);
+  const isDiscarded = run.info?.forgotten.some(
+    ({ fromNs, toNs }) => fromNs <= row.electedNs && row.startedNs < toNs,
+  );
+  const covered = isDiscarded ? 'unknown' : getMeasureCertainty('downtime', coverage);
   const waitCertainty = covered === 'exact' && row.isDowntimeOpen ? 'at-least' : covered;
   return [
     { name: words.term, value: formatElectionTerm(row, words) },

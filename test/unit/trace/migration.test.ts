@@ -276,8 +276,12 @@ it.each(['v10-slow-disk.qlab.gz', 'v11.qlab.gz'])(
 );
 
 it.each([
-  ['v11-idle-leader.qlab.gz', [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }], [null, null]],
-  ['v12.qlab.gz', [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }], [null, null]],
+  [
+    'v11-idle-leader.qlab.gz',
+    [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }],
+    [null, 2_019.999999],
+  ],
+  ['v12.qlab.gz', [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }], [null, 2_019.999999]],
   ['v11-cut-off-proposer.qlab.gz', [], []],
   [
     'v11-compare-and-set.qlab.gz',

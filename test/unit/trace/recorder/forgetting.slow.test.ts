@@ -121,7 +121,8 @@ describe('a trace that retains only time windows', () => {
   it('keeps the summary of the whole run: elections, lanes, faults, counts and densities', () => {
     const all = { fromNs: 0, toNs: END_MS * MS };
     const course = (trace: TraceHandle) => ({
-      elections: trace.query('elections', {}),
+      // The waits of clients come from the operations, which are discarded.
+      elections: trace.query('elections', {}).elections.map(({ downtimeMs: _wait, ...row }) => row),
       leaderless: trace.query('leaderless', {}),
       lanes: trace.query('lanes', all),
       faults: trace.query('faults', {}),
