@@ -25,7 +25,9 @@ experiments:
         - after: 2 to 3 heartbeats
           kill: leader
         - workload: { clients: 4 }
-        - wait: 1 operations acknowledged
+        # The old leader's last answers can arrive after its crash, and must not end the trial.
+        - wait: leader elected
+        - wait: 20 operations acknowledged
         - end: run
     grid: { before: { writing: 4, idle: 0 } }
     trials: 20
