@@ -204,7 +204,7 @@ inAnyWindow('the default answer', (open) => {
       .waitFor({ timeout: WAIT_MS });
     // Four of them are the points of the chart.
     await expectControls(page, 23);
-    await expectWords(page, 140);
+    await expectWords(page, 155);
 
     await window.resize(1024, 700);
     const chart = page.getByRole('img', { name: /^Trials with a leader change against/ });
