@@ -8,8 +8,9 @@ CREATE TEMP VIEW decided AS SELECT nullif(max(body ->> '$.to') - (
   SELECT coalesce(max(body ->> '$.to'), 0) FROM event WHERE kind = 'commit' AND at_ns < (SELECT begin_ns FROM trial_time)
 ), 0) AS decisions FROM trial WHERE kind = 'commit';
 CREATE TEMP VIEW command AS SELECT at_ns, seq, body ->> '$.command.kind' AS name, body ->> '$.origin' AS origin, body -> '$.command' AS command
-FROM trial WHERE kind = 'operator' AND source = 'lab' AND body ->> '$.refused' IS NULL;
-CREATE TEMP VIEW fault_start AS SELECT at_ns FROM trial WHERE kind = 'fault-started' UNION ALL SELECT at_ns FROM command WHERE name = 'zero-fault';
+FROM trial_time JOIN event ON at_ns BETWEEN begin_ns AND end_ns WHERE kind = 'operator' AND source = 'lab' AND body ->> '$.refused' IS NULL;
+CREATE TEMP VIEW fault_start AS SELECT at_ns FROM trial_time JOIN event ON at_ns BETWEEN begin_ns AND end_ns WHERE kind = 'fault-started'
+UNION ALL SELECT at_ns FROM command WHERE name = 'zero-fault';
 CREATE TEMP VIEW measured AS WITH marked AS MATERIALIZED (
   SELECT begin_ns, end_ns, (SELECT min(at_ns) FROM fault_start) AS fault_ns,
     (SELECT min(at_ns) FROM command WHERE name = 'measure' AND command ->> '$.edge' = 'start') AS start_ns,

@@ -29,10 +29,10 @@ export function toClientValues(
 /** The parts are stored only if the operation waited for a client. */
 function toLatencyValues(id: string, latency: Latency | null): Record<string, MeasuredValue> {
   if (latency === null) return { [id]: null };
-  const { ns, isLowerBound, operation: { queuedNs } = { queuedNs: 0 } } = latency;
+  const { ns, isLowerBound, operation: { queuedNs = 0, answerNs = 0 } = {} } = latency;
   const { queued, answer } = getPartNames(id);
   return {
     [id]: toMeasuredValue(ns, isLowerBound),
-    ...(queuedNs > 0 && { [queued]: queuedNs / 1e6, [answer]: (ns - queuedNs) / 1e6 }),
+    ...(queuedNs > 0 && { [queued]: queuedNs / 1e6, [answer]: answerNs / 1e6 }),
   };
 }

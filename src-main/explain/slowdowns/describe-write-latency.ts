@@ -32,7 +32,7 @@ function formatWithParts(latency: Latency): string {
   return `${formatLatency(latency)}${hasMaterialQueue(latency) ? `: ${formatParts(latency)}` : ''}`;
 }
 
-function formatParts({ ns, operation }: Latency): string {
-  const queuedNs = operation?.queuedNs ?? 0;
-  return formatLatencyParts(queuedNs / 1e6, (ns - queuedNs) / 1e6);
+function formatParts({ operation }: Latency): string {
+  const { queuedNs = 0, answerNs = 0 } = operation ?? {};
+  return formatLatencyParts(queuedNs / 1e6, answerNs / 1e6);
 }

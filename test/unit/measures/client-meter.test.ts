@@ -14,7 +14,7 @@ describe('a percentile', () => {
     expect(measureCalls([call(0, 60, { queuedMs: 50 })]).writes.p50).toEqual({
       ns: 60 * MS,
       isLowerBound: false,
-      operation: { invokedNs: 50 * MS, queuedNs: 50 * MS },
+      operation: { dueNs: 0, queuedNs: 50 * MS, answerNs: 10 * MS },
     });
   });
 

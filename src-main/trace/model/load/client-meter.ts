@@ -6,7 +6,13 @@ import { sortAscending } from '../../../runtime/quantile.ts';
 import type { Nanoseconds } from '../events.ts';
 import { getTotalDurationNs, type TimeInterval } from '../time-intervals.ts';
 import { createWait, WaitFinder, type ClientWait } from './client-waits.ts';
-import { countOperations, getPercentile, type Latency, type LatencySample } from './latency.ts';
+import {
+  countOperations,
+  getPercentile,
+  MATERIAL_SHARE,
+  type Latency,
+  type LatencySample,
+} from './latency.ts';
 import type { MeasuredWindow } from './measured-window.ts';
 import type { ClientRecord } from './client-record.ts';
 import type { OperationTable } from './operation-table.ts';
@@ -180,15 +186,16 @@ export class ClientMeter {
 
   #addOperation(latency: Latency, rows: Uint32Array, isRead: boolean): Latency {
     const operations = this.#operations;
-    const row = rows.find(
-      (one) =>
-        this.#getLatencyNs(one) === latency.ns &&
-        operations.isRead(one) === isRead &&
-        operations.isAnswered(one),
-    );
-    if (row === undefined) return latency;
-    const invokedNs = operations.getInvokedNs(row);
-    return { ...latency, operation: { invokedNs, queuedNs: invokedNs - operations.getDueNs(row) } };
+    let nearest: number | undefined;
+    let limitNs = MATERIAL_SHARE * latency.ns + 1;
+    for (const row of rows) {
+      const differenceNs = Math.abs(this.#getLatencyNs(row) - latency.ns);
+      if (differenceNs < limitNs && operations.isRead(row) === isRead && operations.isAnswered(row))
+        [nearest, limitNs] = [row, differenceNs];
+    }
+    if (nearest === undefined) return latency;
+    const { dueNs, invokedNs, endedNs } = operations.get(nearest);
+    return { ...latency, operation: { dueNs, queuedNs: invokedNs - dueNs, answerNs: endedNs - invokedNs } };
   }
 
   #findLongest(rows: Uint32Array, unsent: readonly UnsentOperations[]): ClientWait | null {

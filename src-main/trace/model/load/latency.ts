@@ -7,12 +7,16 @@ import { countDueBy, type UnsentOperations } from './unsent-operations.ts';
 export interface Latency {
   readonly ns: Nanoseconds;
   readonly isLowerBound: boolean;
-  /** The answered operation that took this long, if there is one. The rest of its time is the cluster's answer. */
-  readonly operation?: { readonly invokedNs: Nanoseconds; readonly queuedNs: Nanoseconds };
+  /** The answered operation that took this long or, for a lower bound, nearly as long, with the two parts of its latency. */
+  readonly operation?: {
+    readonly dueNs: Nanoseconds;
+    readonly queuedNs: Nanoseconds;
+    readonly answerNs: Nanoseconds;
+  };
 }
 
 /** A smaller part of a latency is not worth a reader's attention, and a smaller uncertainty does not make it a bound. */
-const MATERIAL_SHARE = 0.05;
+export const MATERIAL_SHARE = 0.05;
 
 /** True if the wait for a free client is a part of this latency that must be shown. Any unit of time will do. */
 export function isQueueMaterial(queued: number, latency: number): boolean {

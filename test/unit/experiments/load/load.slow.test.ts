@@ -13,6 +13,7 @@ import { compareRoutes } from '../../../load/compare-routes.ts';
 import { isRight, judgeGeneratedLoad } from '../../../load/generate-load.ts';
 import { callCli } from '../../../support/call-cli.ts';
 import { Comparisons } from '../../../twins/twin.ts';
+import { sized } from '../../../support/full-size.ts';
 
 let folder: string;
 let files = 0;
@@ -318,7 +319,7 @@ describe('a trial and the views of its trace', () => {
     expect(rows[0].label).toBe('Waiting for a free client');
     expect(sentence).toMatch(/waiting for a free client$/);
     const totalMs = rows.reduce((sum, row) => sum + (row.isOnPath ? Number.parseFloat(row.text) : 0), 0);
-    expect(totalMs).toBeCloseTo(readings.commitLatency.atLeast, 0);
+    expect(totalMs).toBeCloseTo(readings.commitLatencyQueued + readings.commitLatencyAnswer, 0);
   });
 });
 
@@ -326,9 +327,12 @@ it.each([1, 2, 3, 4])('gives the generated experiment %d its computed latency, o
   expect((await judgeGeneratedLoad(seed)).filter((row) => !isRight(row))).toEqual([]);
 });
 
-it.each([1, 2, 3])('changes no measure of the generated scenario %d with a harmless step', async (seed) => {
-  const comparisons = new Comparisons();
-  await checkRelations(seed, folder, comparisons);
-  expect(comparisons.differences).toEqual([]);
-  expect(comparisons.count).toBeGreaterThan(30);
-});
+it.each(sized([2], [1, 2, 3]))(
+  'changes no measure of the generated scenario %d with a harmless step',
+  async (seed) => {
+    const comparisons = new Comparisons();
+    await checkRelations(seed, folder, comparisons);
+    expect(comparisons.differences).toEqual([]);
+    expect(comparisons.count).toBeGreaterThan(30);
+  },
+);

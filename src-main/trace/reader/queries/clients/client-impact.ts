@@ -16,13 +16,14 @@ export function queryClientMeasures(
 ): QueryResult<'clientMeasures'> {
   const { meter, window } = readClients(trace);
   const measures = meter.measure(ranges ?? [window]);
-  const { ns = 0, operation } = measures.writes.p50 ?? {};
-  const dueNs = operation && operation.invokedNs - operation.queuedNs;
+  const typical = measures.writes.p50?.operation;
   return {
     ...measures,
     window,
     longestWait: addOperation(trace, measures.longestWait),
-    typicalWrite: dueNs === undefined ? null : findAnswered(trace, dueNs, dueNs + ns),
+    typicalWrite: typical
+      ? findAnswered(trace, typical.dueNs, typical.dueNs + typical.queuedNs + typical.answerNs)
+      : null,
   };
 }
 
