@@ -25,14 +25,20 @@ bounded AS MATERIALIZED ( -- a run that is driven by hand is measured whole
   ) = 'scenario' AS is_scripted FROM marked
 )
 SELECT min(coalesce(start_ns, iif(is_scripted AND fault_ns <= to_ns, fault_ns, begin_ns)), to_ns) AS from_ns, to_ns, end_ns, fault_ns, start_ns, stop_ns FROM bounded;
-CREATE TEMP VIEW setup AS WITH choice AS MATERIALIZED ( -- a leader that is placed before the clients start
-  SELECT c.at_ns, end_ns, (SELECT coalesce(min(f.at_ns), 9e15) FROM fault_start f WHERE f.at_ns > c.at_ns) AS fault_ns, min(
-    (SELECT coalesce(min(at_ns), 9e15) FROM command WHERE name = 'workload' AND command ->> '$.clients' > 0),
-    (SELECT coalesce(min(invoked_ns), 9e15) FROM operation)
-  ) AS clients_ns FROM command c, trial_time WHERE name IN ('transfer', 'campaign')
+CREATE TEMP VIEW setup AS WITH clients AS MATERIALIZED (
+  SELECT min(at_ns) AS workload_ns, coalesce(min(seq), 9e15) AS workload_seq, (SELECT min(invoked_ns) FROM operation) AS invoked_ns
+  FROM command WHERE name = 'workload' AND command ->> '$.clients' > 0
+),
+placed AS ( -- a leader that is placed before the clients start
+  SELECT started_ns, min(
+    coalesce((SELECT coalesce(to_ns, 9e15) FROM outage WHERE from_ns <= started_ns AND started_ns < coalesce(to_ns, 9e15)), elected_ns),
+    (SELECT coalesce(min(at_ns), 9e15) FROM fault_start WHERE at_ns >= elected_ns)
+  ) AS to_ns, coalesce(workload_ns, invoked_ns) AS clients_ns
+  FROM clients JOIN command c ON name IN ('transfer', 'campaign') AND seq < workload_seq AND at_ns <= coalesce(invoked_ns, 9e15)
+  JOIN election ON number = (SELECT min(number) FROM election WHERE elected_ns >= c.at_ns)
+  WHERE leader = command ->> '$.node' AND previous_leader <> leader AND started_ns BETWEEN at_ns AND at_ns + 1e9
 )
-SELECT DISTINCT from_ns, min(coalesce(to_ns, 9e15), fault_ns) AS to_ns FROM choice JOIN outage ON from_ns = (SELECT min(from_ns) FROM outage WHERE from_ns >= at_ns)
-WHERE from_ns <= clients_ns AND clients_ns <= end_ns AND from_ns < fault_ns AND min(coalesce(to_ns, 9e15), fault_ns) <= end_ns;
+SELECT DISTINCT started_ns AS from_ns, to_ns FROM placed JOIN trial_time ON clients_ns <= end_ns AND to_ns <= end_ns;
 CREATE TEMP VIEW workload AS SELECT * FROM (
   SELECT at_ns AS from_ns, lead(at_ns, 1, end_ns) OVER (ORDER BY seq) AS to_ns, command ->> '$.clients' AS clients,
     1e9 / (command ->> '$.perSecond') AS step_ns, coalesce(command ->> '$.readRatio', 0) AS read_ratio
@@ -66,7 +72,7 @@ FROM span JOIN followed ON due_ns <= to_ns AND ended_ns >= from_ns
 UNION ALL SELECT CAST(n * read_ratio AS INTEGER) > CAST((n - 1) * read_ratio AS INTEGER), 0, 0, 1, round(u.to_ns - last_ns - n * step_ns)
 FROM span JOIN unsent u ON last_ns + n * step_ns <= span.to_ns AND u.to_ns >= span.from_ns;
 CREATE TEMP VIEW loss AS WITH period AS MATERIALIZED (
-  SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns <= coalesce(stop_ns, end_ns)
+  SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns < coalesce(stop_ns, end_ns + 1)
   WHERE coalesce(l.to_ns, 9e15) > coalesce(start_ns, -1) AND NOT EXISTS (SELECT 1 FROM setup s WHERE l.from_ns >= s.from_ns AND l.to_ns <= s.to_ns)
 ),
 begun AS ( -- a fault that removes a leader before its first commit starts another failover

@@ -7,7 +7,7 @@ import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { findOpenPeriod, isFirstElection } from '../trace/model/elections/find-failover.ts';
 import type { ClientMeasures, WindowMeasures } from '../trace/model/load/client-meter.ts';
-import { listLeaderChanges } from '../trace/model/load/measured-window.ts';
+import { isLostInTime, listLeaderChanges } from '../trace/model/load/measured-window.ts';
 import { addInterval, type TimeInterval } from '../trace/model/time-intervals.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import { formatMeasurement, formatPercent, formatShortSize } from '../text/amounts.ts';
@@ -201,10 +201,11 @@ function checkWritesKept({ lost, underReplicated }: WriteLosses): Measurement {
 function checkNewLeader(withinMs: number, outcome: FinishedRunObservations): Measurement {
   const { window } = outcome.clients;
   const replacements = listLeaderChanges(outcome.elections, { ...window, toNs: window.endNs }).flatMap(
-    ({ lostNs, electedNs }) => (lostNs === null || lostNs > window.toNs ? [] : (electedNs - lostNs) / 1e6),
+    ({ lostNs, electedNs }) =>
+      lostNs === null || !isLostInTime(lostNs, window) ? [] : (electedNs - lostNs) / 1e6,
   );
   const open = outcome.hasOpenElection ? findOpenPeriod(outcome.leaderless) : undefined;
-  if (open !== undefined && open.fromNs <= window.toNs) {
+  if (open !== undefined && isLostInTime(open.fromNs, window)) {
     const openMs = formatMeasurement((window.endNs - open.fromNs) / 1e6);
     return { met: false, measured: `at least ${openMs} ms: a lost leader had no successor at the last step` };
   }

@@ -9,6 +9,7 @@ import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/event
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
 import {
   cutToWindow,
+  isLostInTime,
   isOfSetup,
   listLeaderChanges,
   omitSetup,
@@ -23,7 +24,7 @@ import {
   ENDS_WITHOUT_QUORUM,
 } from '../model/results.ts';
 import { FailoverMeter, NO_FAILOVER, type Failover } from './failover.ts';
-import type { OutageRow } from '../../trace/model/queries/rows.ts';
+import type { ElectionRow, OutageRow } from '../../trace/model/queries/rows.ts';
 import { toMeasuredValue, type MeasuredValue } from './measured-value.ts';
 
 /** The measures of how long one failover took. */
@@ -36,12 +37,7 @@ export const FAILOVER_TIMES: ReadonlySet<string> = new Set(['leaderless', 'elect
 export const DEPOSED_LEADERS = 'deposedLeaders';
 
 /** The events with which a fault takes effect. */
-const FAULT_EFFECTS: ReadonlySet<EventKind> = new Set([
-  'fault-started',
-  'fault-applied',
-  'process-paused',
-  'process-exited',
-]);
+const FAULT_EFFECTS: ReadonlySet<EventKind> = new Set(['fault-started', 'fault-applied']);
 
 export class FailoverMetricsCollector {
   static readonly kinds = getElectionEventKinds(FULL_COVERAGE);
@@ -51,6 +47,8 @@ export class FailoverMetricsCollector {
   readonly #depositionsNs: Nanoseconds[] = [];
   /** When a fault removed a leader. */
   readonly #removalsNs: Nanoseconds[] = [];
+  /** The latest leader, while it has that role. */
+  #elected: NodeId | null = null;
   /** True if the latest leader has committed. */
   #hasCommitted = false;
   /** True if the latest election was started by a timer, and not by a command. */
@@ -67,9 +65,18 @@ export class FailoverMetricsCollector {
     if (event.kind === 'fault-started') this.#faultsNs.push(event.atNs);
     if (event.kind === 'role' && event.to === 'leader') this.#hasCommitted = false;
     if (event.kind === 'commit' && event.source === leader) this.#hasCommitted = true;
-    if (leader !== null && this.#detector.leader === null && FAULT_EFFECTS.has(event.kind))
-      this.#removalsNs.push(event.atNs);
+    this.#noteRemoval(event, leader);
     this.#meter.feed(event);
+  }
+
+  /** A leader that a fault already blocks can still be killed or paused. */
+  #noteRemoval(event: TraceEvent, leader: NodeId | null): void {
+    if (event.kind === 'role' && (event.to === 'leader' || event.source === this.#elected))
+      this.#elected = event.to === 'leader' ? event.source : null;
+    const isDown =
+      (event.kind === 'process-exited' || event.kind === 'process-paused') && event.node === this.#elected;
+    const isBlocked = leader !== null && this.#detector.leader === null && FAULT_EFFECTS.has(event.kind);
+    if (isDown || isBlocked) this.#removalsNs.push(event.atNs);
   }
 
   /** @param leader The leader that no fault blocked before the event. */
@@ -81,6 +88,10 @@ export class FailoverMetricsCollector {
     if (isFirstStep) this.#isByTimeout = event.reasonCode === 'election-timeout';
     if (leader !== null && this.#detector.leader !== leader && this.#isByTimeout && this.#hasCommitted)
       this.#depositionsNs.push(event.atNs);
+  }
+
+  get elections(): ElectionRow[] {
+    return this.#detector.elections();
   }
 
   listOutages(endNs: Nanoseconds): OutageRow[] {
@@ -106,11 +117,11 @@ export class FailoverMetricsCollector {
   }
 
   #findFailover(window: MeasuredWindow): Failover | undefined {
-    const { opening, isStopped, setup } = window;
+    const { opening, setup } = window;
     const periods = this.#detector
       .leaderless()
       .filter((period) => omitSetup([period], setup).length > 0)
-      .filter(({ fromNs }) => !isStopped || fromNs <= window.toNs)
+      .filter(({ fromNs }) => isLostInTime(fromNs, window))
       .filter(({ toNs }) => opening !== 'step' || (toNs ?? Infinity) > window.fromNs);
     const rows = this.#detector.elections();
     // A fault that removes a leader before its first commit prolongs the period, but starts a failover of its own.

@@ -335,7 +335,7 @@ export class MeasureCollector {
     lostWrites: number | null = null,
   ): Record<string, MeasuredValue> {
     const endNs = this.#log.history.end?.atNs ?? this.#latestNs;
-    const clients = this.#log.measure(this.#failovers.listOutages(endNs), endNs);
+    const clients = this.#log.measure(this.#failovers.listOutages(endNs), endNs, this.#failovers.elections);
     const all: Record<string, MeasuredValue> = {
       lostWrites,
       ...toClientValues(this.#log, clients),

@@ -27,7 +27,7 @@ CREATE TEMP VIEW decided AS SELECT nullif(max(body ->> '$.to') - (
 ), 0) AS decisions FROM trial WHERE kind = 'commit';
 ${WINDOW_VIEWS_SQL}
 CREATE TEMP VIEW loss AS WITH period AS MATERIALIZED (
-  SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns <= coalesce(stop_ns, end_ns)
+  SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns < coalesce(stop_ns, end_ns + 1)
   WHERE coalesce(l.to_ns, 9e15) > coalesce(start_ns, -1) AND NOT EXISTS (SELECT 1 FROM setup s WHERE l.from_ns >= s.from_ns AND l.to_ns <= s.to_ns)
 ),
 begun AS ( -- a fault that removes a leader before its first commit starts another failover

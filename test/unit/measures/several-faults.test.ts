@@ -116,5 +116,7 @@ it.each([
   [[{ measure: 'start' }, { measure: 'start' }]],
   [[{ repeat: { times: 2, steps: [{ measure: 'start' }] } }]],
 ])('rejects the steps %j', (steps) => {
-  expect(() => parseScenario('a.yaml', formatScenario({ steps }))).toThrow('a run measures one time range');
+  expect(() => parseScenario('a.yaml', formatScenario({ cluster: { nodes: 3 }, steps }))).toThrow(
+    'a run measures one time range',
+  );
 });

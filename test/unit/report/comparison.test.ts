@@ -61,9 +61,7 @@ describe('the sentence of a comparison', () => {
     expect(say(slow, crash)).toMatch(/^B had an outage of \d+ ms, and A had no outage \(/);
     expect(say(crash, lossy)).toMatch(/^B lost \d+ acknowledged writes, and no loss was found in A \(/);
     expect(say({ ...crash, verdict: null }, lossy)).toContain('it is unknown whether A lost any');
-  });
-
-  it('does not call a brief transfer worse than writes that are always slower', async () => {
+    // A brief transfer is not worse than writes that are always slower.
     const transferred = await simulate([{ after: '500ms', transfer: 'follower' }, END], LOAD);
     expect(transferred.outages).toHaveLength(1);
     expect(say(slow, transferred)).toMatch(/^A typical write took 4\d\.\d ms in A/);

@@ -89,8 +89,8 @@ it.each([
 ])('Latency opens on %s %s, and stays there', (expected, _, periods, params) => {
   openWindow();
   usePageParamsStore().restore('latency', params);
-  const whole = { invoked: 1, acknowledged: 1 };
-  const data = shallowRef({ failovers: list([FIRST], periods), whole } as unknown as LatencyData);
+  const kinds = { hasWrites: true };
+  const data = shallowRef({ failovers: list([FIRST], periods), kinds } as unknown as LatencyData);
   const half = useLatencyHalf(() => data.value);
   data.value = { ...data.value, failovers: list([FIRST, won(2, 200)]) };
   expect(half.value).toBe(expected);

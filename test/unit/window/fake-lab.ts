@@ -169,6 +169,7 @@ export class FakeLab implements BackendConnection {
       firstFinding: null,
       upNs: 0,
     }));
+    this.onQuery('operationKinds', () => ({ hasReads: false, hasWrites: true, isPartial: false }));
     this.onQuery('clientMeasures', () => ({ ...measureCalls(), typicalWrite: null }));
     this.onQuery('faults', () => ({ faults: [] }));
     this.onQuery('marks', () => ({ marks: [] }));

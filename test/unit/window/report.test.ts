@@ -90,7 +90,8 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     leaderless: { leaderless: [] },
     outages: { outages: [] },
     electionRounds: null,
-    clientMeasures: measureCalls(),
+    operationKinds: { hasReads: false, hasWrites: true, isPartial: false },
+    clientMeasures: measureCalls([{ dueMs: 0, tookMs: 1.5 }]),
     writeTimings: { timings: [] },
     backlog: { backlog: null },
     catchUps: { catchUps: [] },
@@ -227,7 +228,8 @@ describe('the report page', () => {
     const text = await page();
     for (const said of ['2025-11-23 09:00:02 UTC', 'linux, one, 2 cores', 'quorum-lab 1.0.0', RUN, 'kill n2'])
       expect(text).toContain(said);
-    expect(text).toMatch(/acknowledged<\/th>\s*<td class="number">5<\/td>\s*<td class="number">1\.50 ms/);
+    expect(text).toMatch(/acknowledged<\/th>\s*<td class="number">5<\/td>/);
+    expect(text).toMatch(/Measured: [^]*<td class="number">1\.50 ms/);
     expect(text).toMatch(/AppendEntries<\/th>\s*<td class="number">10<\/td>\s*<td class="number">8</);
     expect(text).toContain('<svg');
     expect(text).not.toMatch(/class="warning"|truncated|\d gaps?/);

@@ -50,9 +50,7 @@ async function listNotableWaits(
   const around = worst?.toNs
     ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).longestWait
     : null;
-  // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
-  const isLast = longest?.operation === null && worst !== undefined;
-  return [around, isLast ? null : longest].filter((wait) => wait !== null);
+  return [around, longest].filter((wait) => wait !== null);
 }
 
 /** Returns a fault that blocked one node throughout the wait, if only that node received the operations that waited. */

@@ -8,7 +8,8 @@ import { BACKLOG_TRENDS, type Backlog } from '../load/backlog.ts';
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
-  | { readonly kind: 'wait' | 'campaign' | 'transfer' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'wait' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'campaign' | 'transfer'; readonly node: unknown }
   | { readonly kind: 'end'; readonly pauseNs: number }
   | { readonly kind: 'measure'; readonly edge: 'start' | 'stop' }
   | { readonly kind: 'build-logs'; readonly logs: readonly (readonly Term[])[] }
@@ -54,13 +55,14 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
   const fields = command as Fields;
   switch (fields['kind']) {
     case 'wait':
-    case 'transfer':
-    case 'campaign':
     case 'heal':
     case 'end-fault':
     case 'zero-fault':
     case 'logs-built':
       return { kind: fields['kind'] };
+    case 'campaign':
+    case 'transfer':
+      return { kind: fields['kind'], node: fields['node'] };
     case 'end':
       return { kind: 'end', pauseNs: Math.max(Math.round((numberIn(fields, 'pauseMs') ?? 0) * 1e6), 0) };
     case 'measure':

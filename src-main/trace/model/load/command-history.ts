@@ -40,8 +40,8 @@ export class CommandHistory {
   isFirstFaultScripted = false;
   /** The times of the steps `measure: start` and `measure: stop`. */
   readonly marks: { start?: Nanoseconds; stop?: Nanoseconds } = {};
-  /** When a transfer or a campaign was commanded. */
-  leaderChoicesNs: Nanoseconds[] = [];
+  /** The transfers and campaigns before the first workload, each with the node that was to lead. */
+  leaderChoices: { atNs: Nanoseconds; node: unknown }[] = [];
   /** When the first workload began. */
   firstWorkloadNs: Nanoseconds = Infinity;
   /** The last step, and the length of the final pause before it that is not measured. */
@@ -89,10 +89,10 @@ export class CommandHistory {
         return;
       case 'campaign':
       case 'transfer':
-        this.leaderChoicesNs.push(atNs);
+        if (this.firstWorkloadNs === Infinity) this.leaderChoices.push({ atNs, node: command.node });
         return;
       case 'logs-built':
-        [this.beginNs, this.faultsNs, this.leaderChoicesNs] = [atNs, [], []];
+        [this.beginNs, this.faultsNs, this.leaderChoices] = [atNs, [], []];
         return;
       case 'end':
         this.end = { atNs, pauseNs: command.pauseNs };

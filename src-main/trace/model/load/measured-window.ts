@@ -10,6 +10,9 @@ import type { WindowOpening } from '../../../text/measured-time.ts';
 
 type Span = Pick<OutageRow, 'fromNs' | 'toNs'>;
 
+/** A failover that begins later than this after a transfer or a campaign has another cause. */
+const PLACEMENT_NS = 1e9;
+
 export interface MeasuredWindow extends TimeInterval {
   readonly opening: WindowOpening;
   /** The last step or, without one, the end of the trace. Whatever has not ended is counted up to this time. */
@@ -25,6 +28,7 @@ export function findMeasuredWindow(
   { history, operations }: ClientRecord,
   outageRows: readonly Span[],
   latestNs: Nanoseconds,
+  elections: readonly ElectionRow[] = [],
 ): MeasuredWindow {
   const firstInvokedNs = operations.length > 0 ? operations.getInvokedNs(0) : Infinity;
   const { marks, end, faultsNs, isFirstFaultScripted, beginNs } = history;
@@ -42,23 +46,29 @@ export function findMeasuredWindow(
     opening: marks.start === undefined ? (faultNs === undefined ? 'run' : 'fault') : 'step',
     endNs,
     isStopped: marks.stop !== undefined,
-    setup: findSetup(history, outages, Math.min(history.firstWorkloadNs, firstInvokedNs), endNs),
+    setup: findSetup(history, outages, elections, Math.min(history.firstWorkloadNs, firstInvokedNs), endNs),
   };
 }
 
 /** In a run without clients, a transfer is the subject, and no set-up. */
 function findSetup(
-  { leaderChoicesNs, faultsNs }: CommandHistory,
+  { leaderChoices, faultsNs }: CommandHistory,
   outages: readonly Span[],
+  elections: readonly ElectionRow[],
   clientsNs: Nanoseconds,
   endNs: Nanoseconds,
 ): TimeInterval[] {
   if (clientsNs > endNs) return [];
-  return leaderChoicesNs.flatMap((atNs) => {
-    const faultNs = (atNs <= clientsNs && faultsNs.find((ns) => ns > atNs)) || Infinity;
-    const outage = outages.find(({ fromNs }) => atNs <= fromNs && fromNs <= clientsNs && fromNs < faultNs);
-    const toNs = Math.min(outage?.toNs ?? Infinity, faultNs);
-    return outage && toNs <= endNs ? { fromNs: outage.fromNs, toNs } : [];
+  return leaderChoices.flatMap(({ atNs, node }) => {
+    const election = elections.find(({ electedNs }) => electedNs >= atNs);
+    if (atNs > clientsNs || election === undefined || isFirstElection(election)) return [];
+    const { leader, previousLeader, startedNs, electedNs } = election;
+    if (leader !== node || previousLeader === node || startedNs < atNs || startedNs > atNs + PLACEMENT_NS)
+      return [];
+    const outage = outages.find(({ fromNs, toNs }) => fromNs <= startedNs && startedNs < (toNs ?? Infinity));
+    const faultNs = faultsNs.find((ns) => ns >= electedNs) ?? Infinity;
+    const toNs = Math.min(outage ? (outage.toNs ?? Infinity) : electedNs, faultNs);
+    return toNs <= endNs ? { fromNs: startedNs, toNs } : [];
   });
 }
 
@@ -98,4 +108,10 @@ export function listLeaderChanges(elections: readonly ElectionRow[], window: Mea
       window.fromNs <= row.electedNs &&
       row.electedNs <= window.toNs,
   );
+}
+
+/** True if a leader that was lost at this time is a result of the window. */
+export function isLostInTime(lostNs: Nanoseconds, { isStopped, toNs }: MeasuredWindow): boolean {
+  // The step after `measure: stop` can have the same time.
+  return !isStopped || lostNs < toNs;
 }

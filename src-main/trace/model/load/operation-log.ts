@@ -8,7 +8,7 @@ import { OperationTable } from './operation-table.ts';
 import { findMeasuredWindow } from './measured-window.ts';
 import { ClientMeter, type WindowMeasures } from './client-meter.ts';
 import type { ClientRecord } from './client-record.ts';
-import type { OutageRow } from '../queries/rows.ts';
+import type { ElectionRow, OutageRow } from '../queries/rows.ts';
 
 export class OperationLog implements ClientRecord {
   static readonly kinds: ReadonlySet<EventKind> = new Set([
@@ -35,8 +35,12 @@ export class OperationLog implements ClientRecord {
   }
 
   /** @param latestNs The time of the latest event. */
-  measure(outages: readonly Pick<OutageRow, 'fromNs' | 'toNs'>[], latestNs: Nanoseconds): WindowMeasures {
-    const window = findMeasuredWindow(this, outages, latestNs);
+  measure(
+    outages: readonly Pick<OutageRow, 'fromNs' | 'toNs'>[],
+    latestNs: Nanoseconds,
+    elections: readonly ElectionRow[] = [],
+  ): WindowMeasures {
+    const window = findMeasuredWindow(this, outages, latestNs, elections);
     return { window, ...new ClientMeter(this, window.endNs).measure([window]) };
   }
 }

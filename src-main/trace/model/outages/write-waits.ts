@@ -64,6 +64,8 @@ export class WriteWaitTracker {
   #wait: OpenWait | undefined;
   /** True while faults leave a protocol without a leader with no quorum. That is an outage even without writes. */
   #lacksQuorum = false;
+  /** When it last had a quorum again. A write from before then does not show the normal latency. */
+  #quorumNs: Nanoseconds = 0;
   /**
    * True if the trace shows when entries are applied. A commit then counts only from that time, because a leader with
    * a hung disk can commit through its followers, and still answer no write.
@@ -166,6 +168,7 @@ export class WriteWaitTracker {
   #checkQuorum(): void {
     const lacked = this.#lacksQuorum;
     this.#lacksQuorum = this.#leader === undefined && this.#recordsApply && !this.#leadership.hasAnyQuorum;
+    if (lacked) this.#quorumNs = this.#nowNs;
     if (lacked && !this.#lacksQuorum && !this.#hasWaitingWrite()) this.#end();
   }
 
@@ -271,7 +274,7 @@ export class WriteWaitTracker {
       if (invokedNs >= wait.begunNs) wait.hasStarved = true;
     }
     if (!isAnswer(event)) return;
-    if (this.hasStarted) this.normal.add(invokedNs, atNs);
+    if (this.hasStarted && invokedNs >= this.#quorumNs) this.normal.add(invokedNs, atNs);
     this.#phase = 'running';
     // The other writes that were in flight at this answer may still be waiting for the same hung leader.
     const received = wait?.received;

@@ -167,9 +167,7 @@ it('gives writeLatency the value of commitLatency, and measures reads', async ()
   });
   expect(rows.map(({ p50 }) => p50)).toEqual(rows.map(({ measures }) => measures.commitLatency.p50));
   expect(rows.map(({ measures }) => Math.round(measures.readLatency.p50))).toEqual([61, 61, 1, 1]);
-  expect(text).toContain(
-    '4 of 4 trials gave no value (the workload has no writes; for reads, measure readLatency)',
-  );
+  expect(text).toContain('4 of 4 trials gave no value (no write was due in the measured time)');
 });
 
 it('refuses a read latency if no row has reads', () => {

@@ -70,7 +70,6 @@ const MEASURED = {
   bytes: 'bytesPerCommand',
   syncs: 'syncsPerCommand',
   roundTrips: 'commitRoundTrips',
-  downtimeMs: 'downtime',
   changeMessages: 'messagesPerLeaderChange',
   changeBytes: 'bytesPerLeaderChange',
   slotsRecovered: 'slotsRecovered',
@@ -123,7 +122,7 @@ describe('The cost of consensus', () => {
       expect(costs).toMatchObject({ messages: 2 * (nodes - 1), roundTrips: 1, syncs: nodes });
       // A new Raft leader first appends a no-op entry.
       expect(costs).toMatchObject({ noOps: protocol === 'raft' ? 1 : 0, slotsRecovered: 0 });
-      expect(costs).toMatchObject({ downtimeMs: null, changeMessages: null, changeBytes: null });
+      expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });
       const sent = eventsOf(runWithTrace(schedule), 'send').filter(({ type, body }) =>
         isOfEntries(type, body),
       );
@@ -190,23 +189,14 @@ describe('The cost of basic Paxos', () => {
       untilMs: 3_000,
     });
     const { costs, file } = await costsOf({ ...rivals, protocol: 'basic-paxos', options });
-    const { downtimeMs: _, changeMessages: __, changeBytes: ___, ...measures } = MEASURED;
+    const { changeMessages: _, changeBytes: __, ...measures } = MEASURED;
     const trace = openDatabase(file, { readonly: true });
-    const measured = readMeasuresFromTrace(trace, [...Object.values(measures), 'outage']);
+    const measured = readMeasuresFromTrace(trace, Object.values(measures));
     trace.close();
     for (const [figure, measure] of Object.entries(measures))
       expect(costs[figure as keyof ConsensusCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
     expect(costs.slotsRecovered).toBeGreaterThan(0);
-    // Answers to earlier writes interrupt the wait before a new request succeeds.
-    expect(costs.downtimeMs).toBeGreaterThan(0);
-    expect(costs.downtimeMs).toBeLessThan(Number(measured['outage']));
     expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });
-
-    // This client is idle when the node is killed, and for most of the time until its next write.
-    const slow = { ...rivals, clients: [writer('c1', 3, 900)], protocol: 'basic-paxos', options } as const;
-    const { downtimeMs } = (await costsOf(slow)).costs;
-    expect(downtimeMs).toBeGreaterThan(0);
-    expect(downtimeMs).toBeLessThan(400);
   });
 });
 
@@ -225,7 +215,7 @@ describe('The costs of a run', () => {
     }
   });
 
-  it('are unknown if events were discarded, except for the downtime, which comes from the elections', async () => {
+  it('are unknown if events were discarded', async () => {
     const schedule = plainSchedule({ actions: [createFaultAction(700 * MS, { type: 'kill', node: '@0' })] });
     const { costs, file } = await costsOf(schedule);
     expect(Object.values(costs)).not.toContain(null);
@@ -233,9 +223,7 @@ describe('The costs of a run', () => {
     database.exec(`INSERT INTO event (source, incarnation, seq, at_ns, step, kind, body)
       VALUES ('recorder', 1, 1, 0, 0, 'forgotten', '{"kind":"forgotten","fromNs":0,"toNs":1000000}')`);
     database.close();
-    const { downtimeMs, ...others } = costsIn(file);
-    expect(downtimeMs).toBe(costs.downtimeMs);
-    expect(new Set(Object.values(others))).toEqual(new Set([null]));
+    expect(new Set(Object.values(costsIn(file)))).toEqual(new Set([null]));
   });
 
   it('are computed for a long run without parsing the body of each entry', async () => {

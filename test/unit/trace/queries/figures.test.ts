@@ -46,7 +46,9 @@ it('the metrics of a run match an independent count of its events', async () => 
         expect(count).toBe(completed.filter((event) => event.outcome === outcome).length);
     }
     expect(operations.find(({ outcome }) => outcome === 'ok')?.count).toBeGreaterThan(50);
-    expect(operations.find(({ outcome }) => outcome === 'open')?.count).toBe(invoked.size - completed.length);
+    expect(operations.find(({ outcome }) => outcome === 'open')?.count).toBe(
+      eventsOf(watched, 'invoke').length - completed.length,
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -7,7 +7,14 @@ import type { ClientRecord } from '../../../model/load/client-record.ts';
 import { OperationTable } from '../../../model/load/operation-table.ts';
 import { IS_ANSWERED } from '../../../model/state/answers.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readOutages, type EventRow } from '../../rows.ts';
+import {
+  EVENT_COLUMNS,
+  ORDER_BY_TIME,
+  parseEventRow,
+  readElections,
+  readOutages,
+  type EventRow,
+} from '../../rows.ts';
 import { buildOversizedValueCondition } from '../../value-size.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { IS_MANUAL } from './operations.ts';
@@ -58,7 +65,13 @@ export function readClients(trace: QueryableTrace): TraceClients {
   updateOperations(trace, operations);
   const history = readCommandHistory(trace);
   const latestNs = trace.statement('SELECT coalesce(max(at_ns), 0) FROM event').pluck().get() as Nanoseconds;
-  const whole = findMeasuredWindow({ operations, history }, readOutages(trace.database, ROWS_MAX), latestNs);
+  const elections = history.leaderChoices.length > 0 ? readElections(trace.database, ROWS_MAX) : [];
+  const whole = findMeasuredWindow(
+    { operations, history },
+    readOutages(trace.database, ROWS_MAX),
+    latestNs,
+    elections,
+  );
   const { endNs } = whole;
   const kept = findUncoveredIntervals(discarded, { fromNs: 0, toNs: endNs }).at(-1) ?? {
     fromNs: endNs,
