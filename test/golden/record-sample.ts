@@ -43,8 +43,8 @@ export function packSample<T>(
     const trace = path.join(folder, 'sample.qlab');
     record(argumentsFor(trace), path.join(folder, 'home'));
     const database = openDatabase(trace);
-    const runId = database.prepare('SELECT run_id FROM run').pluck().get() as string;
     const story = prepare(database);
+    const runId = database.prepare('SELECT run_id FROM run').pluck().get() as string;
     forgetThisMachine(database);
     database.close();
     const packed = compressSampleTrace(readFileSync(trace));

@@ -5,8 +5,11 @@
 import { SAMPLE_LOGS } from '../../src-main/cli/definitions/constants.ts';
 import { packSample } from './record-sample.ts';
 
+/** Users' tours name the sample by its id. */
+const RUN_ID = '01a2e101-d498-7742-a461-d2841d4a1475';
+
 packSample(
   'incident',
   (trace) => ['trace', 'import', SAMPLE_LOGS, '--out', trace],
-  (database) => database.prepare('UPDATE run SET title = ?').run('Sample: etcd logs'),
+  (database) => database.prepare('UPDATE run SET title = ?, run_id = ?').run('Sample: etcd logs', RUN_ID),
 ).ship();

@@ -69,10 +69,7 @@ export async function describeIncident(
     why: summarizeCauses(incident, run),
     lostMajority,
     ...(laterRemedies && { laterRemedies }),
-    recovered:
-      mayRecur(incident, run) || endsInShutdown(incident, run)
-        ? 'unknown'
-        : judgeRecovery(incident, seen.clients, run),
+    recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, seen.clients, run),
     row: { when, noLeader, outage, what, writes: '' },
     isQuiet: false,
     slowdownRank: null,
@@ -197,13 +194,6 @@ export function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo)
   const time = dropTimeUnit(text);
   const dayNs = rounding === 'up' ? scale.zeroNs + roundToStep(atNs - scale.zeroNs, 1e9, 'up') : atNs;
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
-}
-
-/** True if the outage ended after the last step, and without a commit. The shutdown stops the clients and lifts faults. */
-function endsInShutdown({ kind, toNs }: ClaimedIncident, { info, periods }: RunRows): boolean {
-  const last = periods.at(-1);
-  if (kind !== 'leader-lost' || toNs === null || last?.toNs !== toNs) return false;
-  return last.endedBy !== 'commit' && toNs > (info.lastStepNs ?? Infinity);
 }
 
 /** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */

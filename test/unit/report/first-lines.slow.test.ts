@@ -7,6 +7,8 @@ import { compareSlowPair } from '../../outages/compare-slow-pairs.ts';
 import { formatScenario } from '../../outages/simulate-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
+import { readElections } from '../../../src-main/trace/reader/rows.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -206,10 +208,12 @@ describe('a failover', () => {
     };
     const { recovered, trace } = await run({ ...scenario, patience: '250ms' }, 913_094);
     const { lastStepNs } = withTrace(trace, (opened) => opened.query('info', {}));
-    const [, ...successors] = withTrace(trace, (opened) => opened.query('elections', {}).elections);
-    expect(successors).toMatchObject([{ firstCommitNs: null }]);
-    expect(successors[0].electedNs).toBeGreaterThan(lastStepNs);
-    expect(recovered).toBe('unknown');
+    const database = openDatabase(trace, { readonly: true });
+    const [, successor] = readElections(database, 9);
+    database.close();
+    expect(successor.firstCommitNs).toBeNull();
+    expect(successor.electedNs).toBeGreaterThan(lastStepNs);
+    expect(recovered).toBe('no');
   });
 
   it('does not exist if a partition is healed at once', async () => {
@@ -228,8 +232,8 @@ describe('slow commits', () => {
   });
 
   it.each([
-    ['200ms', /^Writes were 320 times slower for 5\.00 s$/],
-    ['400ms', /^Writes were \d+ times slower for 5\.00 s$/],
+    ['200ms', /^Writes were 1,200 times slower for 5\.00 s$/],
+    ['400ms', /^Writes were [\d,]+ times slower for 5\.00 s$/],
     ['60s', /^The Raft cluster (could not commit|had no working leader)/],
   ])('of a leader whose syncs take %s have the right headline', async (write, headline) => {
     const cluster = write === '400ms' ? etcd : { nodes: 3 };

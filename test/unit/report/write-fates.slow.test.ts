@@ -203,7 +203,7 @@ describe('a run under a workload', () => {
     expect(counts).toMatchObject({ committed: writes.late, pending: 0, unknown: 0 });
   });
 
-  it.each(['fates', 'fateCounts', 'keyMoments', 'backlog'])(
+  it.each(['fates', 'fateCounts', 'clientMeasures', 'backlog'])(
     'keeps the rest of its summary if the query %s fails',
     async (failing) => {
       const [whole, partial] = await queryScenario(losePowerAfter(50), 1, async (ask) => [

@@ -32,7 +32,8 @@ steps:
   - { after: 1s, restart: n1 }
   - restart: n2
   - restart: n3
-  - { after: 3s, campaign: n2 }
+  - expect: [{ noLeader: 3s }]
+  - campaign: n2
   - wait: n2 is leader
   - end: run
 expect: [${expectation}]`,

@@ -60,7 +60,7 @@ it('gives the downtime without an election, and does not call a write on one dis
   expect(result.elections).toHaveLength(1);
   expect(result.longestDowntime?.ms).toBeGreaterThan(1_480);
   expect(result.longestDowntime?.ms).toBeLessThan(1_520);
-  expect(text).toMatch(/^clients +waited 1\.\d\d s from/m);
+  expect(text).toMatch(/^clients +waited at least 1\.\d\d s from/m);
   expect(result).toMatchObject({ ok: false, violations: 0, operations: { lost: 0, underReplicated: 1 } });
   expect(text).toMatch(/NOT MET.*0 lost, and 1 on fewer disks than a quorum/);
   expect(check.ok).toBe(true);

@@ -6,17 +6,21 @@ import { listQuestionSeries } from '../../../../src-main/experiments/questions/q
 import { runPoint, toExperiment } from '../../../questions/ask.ts';
 import { PAIRS } from '../../../questions/list-questions.ts';
 
-it.each(PAIRS)('%s against %s has a median for every default value', async (measure, parameter) => {
-  const experiment = toExperiment(createQuestion(measure, parameter));
-  for (const point of experiment.chosen) {
-    const { median, timedOut, missing, overload } = await runPoint(experiment, point, 1);
-    expect({ median, timedOut, missing, overload }).toEqual({
-      median: expect.any(Number),
-      timedOut: 0,
-      missing: 0,
-    });
-  }
-});
+it.each(PAIRS)(
+  '%s against %s has a median or, without a quorum, a bound for every default value',
+  async (measure, parameter) => {
+    const experiment = toExperiment(createQuestion(measure, parameter));
+    for (const point of experiment.chosen) {
+      const { median, timedOut, missing, overload, withoutQuorum } = await runPoint(experiment, point, 1);
+      const isOpen = measure === 'unavailable' && withoutQuorum > 0;
+      expect({ median, timedOut, missing, overload }).toEqual({
+        median: isOpen ? null : expect.any(Number),
+        timedOut: Number(isOpen),
+        missing: 0,
+      });
+    }
+  },
+);
 
 const SERIES = PAIRS.flatMap((pair) =>
   listQuestionSeries(createQuestion(...pair)).map((series) => [...pair, series]),

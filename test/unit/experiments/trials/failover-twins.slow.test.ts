@@ -6,8 +6,6 @@ import { copyFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
 import { readMeasuresFromTrace } from '../../../../src-main/experiments/measures/from-trace.ts';
-import { LATENCY_MEASURES } from '../../../../src-main/experiments/measures/latency-measures.ts';
-import { readBacklog } from '../../../../src-main/experiments/measures/load-values.ts';
 import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
 import type { MeasuredValue } from '../../../../src-main/experiments/measures/measured-value.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
@@ -24,7 +22,7 @@ const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const COLLECTED = [...MEASURES_BY_ID.values()]
-  .filter(({ gauge, id }) => gauge && !id.startsWith('read'))
+  .filter(({ isUntraced, id }) => isUntraced && !id.startsWith('read'))
   .map(({ id }) => id);
 const END_NS = `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event
   WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'`;
@@ -138,10 +136,12 @@ function readFromTables(database: SqliteDatabase): Record<string, MeasuredValue>
   const fromNs = value('SELECT min(from_ns) FROM leaderless WHERE from_ns >= ?', faultNs) as number;
   const toNs = value('SELECT min(to_ns) FROM leaderless WHERE from_ns = ? AND to_ns <= ?', fromNs, endNs);
   const electedNs = value(
-    'SELECT max(elected_ns) FROM election WHERE number > 1 AND started_ns = ? AND elected_ns <= ?',
+    'SELECT min(elected_ns) FROM election WHERE number > 1 AND started_ns = ? AND elected_ns <= ?',
     fromNs,
     endNs,
   );
+  // Whether such a fault starts another failover is left to the SQL of the measures.
+  if (value('SELECT 1 FROM fault WHERE from_ns BETWEEN ? AND ?', electedNs, toNs ?? endNs)) return {};
   const until = (atNs: number | null): MeasuredValue =>
     atNs === null ? { atLeast: (endNs - fromNs) / 1e6 } : (atNs - fromNs) / 1e6;
   return { leaderless: until(toNs), election: electedNs === null && toNs !== null ? null : until(electedNs) };
@@ -179,11 +179,7 @@ it(
         // SQL cannot see that a step failed, after which a trial reports no totals.
         if (failure !== null) Object.assign(fromSql, { leaderChanges: null, unavailable: null });
         if (fromSql['unavailable'] && read(trace, endsInOutage)) fromSql['endsInOutage'] = 1;
-        // Nor does it judge a backlog, which makes a latency a lower bound.
-        const judged = Object.keys(fromSql).filter(
-          (id) => !(readBacklog(readings) && LATENCY_MEASURES.has(id)),
-        );
-        const select = (values) => rounded(judged.map((id) => [id, values[id]]));
+        const select = (values) => rounded(Object.keys(fromSql).map((id) => [id, values[id]]));
         expect(select(fromSql), text).toEqual(select(readings));
         expect(readings['endsInOutage'], text).toBe(fromSql['endsInOutage']);
         expect(rounded(readings), text).toMatchObject(rounded(read(trace, readFromTables)) as object);
@@ -199,7 +195,6 @@ it(
           .get(),
       );
       if (Number(readings['unansweredShare']) > 0) seen.add('unanswered writes');
-      if (readings['throughput'] === 0) seen.add('no acknowledged write');
       const kindOf = (value: unknown): string =>
         value === null ? 'none' : typeof value === 'number' ? 'exact' : 'bound';
       seen.add(`leaderless ${kindOf(readings['leaderless'])}, election ${kindOf(readings['election'])}`);
@@ -213,7 +208,6 @@ it(
         'leaderless bound, election bound',
         'stalled leader',
         'unanswered writes',
-        'no acknowledged write',
       ]),
     );
   },

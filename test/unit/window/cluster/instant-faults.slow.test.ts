@@ -105,7 +105,14 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     const { leaderless } = trace.query('leaderless', {});
     const lastLossNs = leaderless.at(-1)!.fromNs;
     const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
-    expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
+    const failover = leaderless.find(({ fromNs }) => fromNs >= faultNs)!;
+    // A fault that removes a leader before its first commit starts another failover.
+    const { elections } = trace.query('elections', {});
+    const electedNs = elections.find((one) => one.electedNs > failover.fromNs)?.electedNs ?? Infinity;
+    const removal = trace
+      .query('faults', {})
+      .faults.findLast(({ fromNs }) => electedNs <= fromNs && fromNs < failover.toNs!);
+    expect(measured).toBeCloseTo((failover.toNs! - (removal ?? failover).fromNs) / 1e6, 3);
     for (const [at, period] of leaderless.entries()) {
       expect(listLeaderlessDurationsMs([period], Infinity)[0]).toBeCloseTo(lengthsMs[at]!, 6);
       const able = (atNs: number) => {
