@@ -37,7 +37,13 @@ export const groupTotals: Twin = {
       comparisons.equal(`losses of range ${group}, audit`, checks[group].losses, losses);
       comparisons.equal(`pass of range ${group}, trace`, checks[group].verdict.ok, verdict.ok);
     }
-    for (const name of ['acknowledgedNs', 'snapshotsInstalledNs', 'writes'] as const)
+    const { writes } = traced[0].untraced.clients;
+    comparisons.equal(
+      'measured writes, traces',
+      writes.count - writes.unsent,
+      traced.reduce((sum, one) => sum + one.clients.writes.count, 0),
+    );
+    for (const name of ['acknowledgedNs', 'snapshotsInstalledNs'] as const)
       comparisons.equal(
         `${name}, traces`,
         sortTimes(times[name]!),
@@ -59,6 +65,7 @@ async function traceGroup({ plan, files }: GeneratedRun, group: number) {
       ...trace.query('totals', {}),
       verdict,
       losses: countWriteLosses(audit, verdict, info),
+      clients: trace.query('clientMeasures', { ranges: [totals!.clients.window] }),
       times: readAckTimesAndElectionTerms(traceFile),
       untraced: totals!,
     };
@@ -75,5 +82,5 @@ function sumFields(rows: readonly Record<string, number | null>[]): object {
 }
 
 function sortTimes(times: readonly unknown[]): string[] {
-  return times.map((time) => JSON.stringify(time, ['fromNs', 'toNs', 'isAnswered'])).sort();
+  return times.map((time) => String(time)).sort();
 }

@@ -2,11 +2,12 @@
 import { RunFollower } from '../../src-main/cluster/run-follower.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/state/live-snapshot.ts';
 import { openTrace, type TraceHandle } from '../../src-main/trace/reader/open.ts';
-import { readAllEvents } from '../../src-main/trace/reader/rows.ts';
+import { readAllEvents, readElections } from '../../src-main/trace/reader/rows.ts';
 import { LiveActivityTracker } from '../../src-main/trace/recorder/live-view.ts';
 import { canRecordLive, recordLive } from './record-live.ts';
 import { compareTables } from './tables.ts';
 import type { Comparisons, Twin } from './twin.ts';
+import { openDatabase } from '../../src-main/trace/sqlite.ts';
 
 const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
@@ -33,6 +34,7 @@ export const liveView: Twin = {
       listener: view,
       onRound({ file, newestNs: atNs, keyframes, elections }, spoolFolder) {
         const trace = openTrace(file);
+        const database = openDatabase(file, { readonly: true });
         try {
           const state = asJson({ ...keyframes.state, atNs });
           comparisons.equal(`state at ${atNs}`, state, asJson(run.trace.query('stateAt', { atNs })));
@@ -40,7 +42,11 @@ export const liveView: Twin = {
           let followed = follower.read(true);
           while (!followed.caughtUp) followed = follower.read(true);
           comparisons.equal(`followed state at ${atNs}`, asJson({ ...followed.state.state, atNs }), state);
-          comparisons.equal(`elections at ${atNs}`, elections.rows(), trace.query('elections', {}).elections);
+          comparisons.equal(
+            `elections at ${atNs}`,
+            elections.rows(),
+            readElections(database, Number.MAX_SAFE_INTEGER),
+          );
           comparisons.equal(
             `leaderless at ${atNs}`,
             elections.leaderless(),
@@ -48,6 +54,7 @@ export const liveView: Twin = {
           );
           compareOperations(view.snapshot(atNs, atNs).operations, Infinity, trace, comparisons);
         } finally {
+          database.close();
           trace.close();
         }
       },

@@ -50,7 +50,7 @@ export class LiveActivityTracker implements RecordingListener {
   #notable: EventDetail[] = [];
   readonly #waits = new WaitCounter();
   readonly #buckets = new Map<number, Bucket>();
-  readonly #invokedNs = new Map<string, Nanoseconds>();
+  readonly #dueNs = new Map<string, Nanoseconds>();
   #lateness: { atNs: Nanoseconds; lateNs: Nanoseconds }[] = [];
 
   /**
@@ -70,7 +70,7 @@ export class LiveActivityTracker implements RecordingListener {
         return;
       case 'invoke':
         this.#bucket(event.atNs).invoked++;
-        this.#invokedNs.set(event.operation, event.atNs);
+        this.#dueNs.set(event.operation, event.atNs - (event.waitedNs ?? 0));
         this.#traffic.operationEvent(event);
         return;
       case 'request':
@@ -153,11 +153,11 @@ export class LiveActivityTracker implements RecordingListener {
 
   #completed(event: Extract<TraceEvent, { kind: 'complete' }>): void {
     const bucket = this.#bucket(event.atNs);
-    const invokedNs = this.#invokedNs.get(event.operation);
-    this.#invokedNs.delete(event.operation);
+    const dueNs = this.#dueNs.get(event.operation);
+    this.#dueNs.delete(event.operation);
     if (event.outcome === 'fail') bucket.failed++;
     else if (event.outcome === 'unknown') bucket.unknown++;
-    else bucket.latenciesNs.push(event.atNs - (invokedNs ?? event.atNs));
+    else bucket.latenciesNs.push(event.atNs - (dueNs ?? event.atNs));
   }
 
   /** Returns the bucket for a timestamp, and invalidates its cached summary. */

@@ -43,22 +43,26 @@ const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
 const RETRY_MS = 600;
+const WAIT_FOLLOWED_NS = 30e9;
 const run = useRunStore();
 const when = useTimestampFormatter();
 const place = useFailoverPlaceStore();
 const view = useViewStore();
 const timeline = useTimelineStore();
-// The new leader's first commit may happen after the election is selected, so repeat the query whenever the
-// live state reports a new election.
+// Only the query has the clients' wait, which ends after the election, so a live run repeats it for a while.
 const { answer, error, isLoading } = useTraceQuery(
   'elections',
   () => ({}),
-  () => run.snapshot?.elections.length,
+  () => {
+    const { elections = [], atNs = 0 } = run.snapshot ?? {};
+    const lastNs = (elections.at(-1)?.electedNs ?? 0) + WAIT_FOLLOWED_NS;
+    return `${elections.length} ${Math.floor(Math.min(atNs, lastNs) / 1e9)}`;
+  },
 );
-const election = computed(() => {
-  const live = findElection(run.snapshot?.elections ?? [], props.id);
-  return live ?? findElection(answer.value?.elections ?? [], props.id) ?? null;
-});
+const stored = computed(() => findElection(answer.value?.elections ?? [], props.id));
+const election = computed(
+  () => findElection(run.snapshot?.elections ?? [], props.id) ?? stored.value ?? null,
+);
 const { answer: chain } = useTraceQuery('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
@@ -98,8 +102,9 @@ const facts = computed(() => {
   const isDiscarded = run.info?.forgotten.some(
     ({ fromNs, toNs }) => fromNs <= row.electedNs && row.startedNs < toNs,
   );
-  const covered = isDiscarded ? 'unknown' : getMeasureCertainty('downtime', coverage);
-  const waitCertainty = covered === 'exact' && row.isDowntimeOpen ? 'at-least' : covered;
+  const { downtimeMs = null, isDowntimeOpen } = stored.value ?? {};
+  const covered = isDiscarded || !stored.value ? 'unknown' : getMeasureCertainty('downtime', coverage);
+  const waitCertainty = covered === 'exact' && isDowntimeOpen ? 'at-least' : covered;
   return [
     { name: words.term, value: formatElectionTerm(row, words) },
     {
@@ -114,9 +119,7 @@ const facts = computed(() => {
     {
       name: 'longest wait',
       value: formatWithCertainty(
-        row.downtimeMs === null
-          ? 'no client waited'
-          : formatMilliseconds(row.downtimeMs, getRounding(waitCertainty)),
+        downtimeMs === null ? 'no client waited' : formatMilliseconds(downtimeMs, getRounding(waitCertainty)),
         waitCertainty,
       ),
     },
