@@ -21,6 +21,8 @@ import { readEventsOfKinds } from '../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import type { GeneratedRun } from './generate-run.ts';
 import type { Comparisons, Twin } from './twin.ts';
+import { cutToWindow } from '../../src-main/trace/model/load/measured-window.ts';
+import { sumDurationsNs } from '../../src-main/trace/model/outages/outage-tracker.ts';
 
 /** Sums of the same times differ by rounding errors. */
 const round = (ms: number): number => Math.round(ms * 1e3) / 1e3;
@@ -48,18 +50,28 @@ function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, compariso
   const { unavailable, leaderless } = measure(run);
   const outages = listOutages(summary).map(({ type, fromNs, toNs }) => ({
     type,
-    ms: (Math.min(toNs ?? endNs, endNs) - fromNs) / 1e6,
+    fromNs,
+    toNs: Math.min(toNs ?? endNs, endNs),
   }));
   if (typeof unavailable === 'number') {
-    const totalMs = outages.reduce((sum, { ms }) => sum + ms, 0);
+    const totalMs =
+      sumDurationsNs(cutToWindow(outages, run.trace.query('clientMeasures', {}).window), endNs) / 1e6;
     comparisons.equal('time in outages: experiment, diagnose', round(unavailable), round(totalMs));
   }
   const measuredMs = typeof leaderless === 'number' ? leaderless : leaderless?.atLeast;
+  // A fault that removes a leader before its first commit starts another failover.
+  const faultsNs = run.trace.query('faults', {}).faults.map(({ fromNs, appliedNs }) => appliedNs ?? fromNs);
   // The period of a trial that ends with an election also has the nanosecond until its last step.
   if (measuredMs)
     comparisons.assert(
       'leaderless: experiment, diagnose',
-      outages.some(({ type, ms }) => type === 'leaderless' && Math.abs(ms - measuredMs) < 1e-3),
+      outages.some(
+        ({ type, fromNs, toNs }) =>
+          type === 'leaderless' &&
+          [fromNs, ...faultsNs.filter((ns) => ns > fromNs)].some(
+            (ns) => Math.abs((toNs - ns) / 1e6 - measuredMs) < 1e-3,
+          ),
+      ),
       { measuredMs, outages },
     );
 }

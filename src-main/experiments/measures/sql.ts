@@ -47,8 +47,9 @@ SELECT * FROM candidate, (
 )
 WHERE lost_ns >= fault_ns ORDER BY lost_ns LIMIT 1;
 CREATE TEMP VIEW replacing AS SELECT e.number, e.term, e.leader, e.elected_ns, ${ELECTION_START_NS} AS lost_ns, previous.term AS previous_term
-FROM decisive JOIN election e USING (number) JOIN election earliest ON earliest.number = first_number
-JOIN election previous ON previous.number = first_number - 1;
+FROM decisive JOIN election e USING (number)
+JOIN election earliest ON earliest.number = (SELECT min(number) FROM election WHERE number > 1 AND started_ns = e.started_ns)
+JOIN election previous ON previous.number = earliest.number - 1;
 CREATE TEMP VIEW led AS SELECT protocol <> 'basic-paxos' AS is_led FROM run;
 CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
   substr(cause, 1, instr(cause, '/') - 1) AS by_source,

@@ -3,12 +3,15 @@ import type { Nanoseconds } from '../events.ts';
 import type { WorkloadPeriod } from './command-history.ts';
 import type { OperationTable } from './operation-table.ts';
 
-/** Operations of one kind that became due at fixed intervals, and waited until `stopNs`. */
+/** The reads, or the writes, among operations that became due at fixed intervals, and waited until `stopNs`. */
 export interface UnsentOperations {
   readonly isRead: boolean;
   readonly count: number;
   readonly firstDueNs: Nanoseconds;
-  readonly intervalNs: Nanoseconds;
+  /** When the last operation that was sent had been due. The others follow at intervals of `stepNs`. */
+  readonly lastDueNs: Nanoseconds;
+  readonly stepNs: Nanoseconds;
+  readonly readRatio: number;
   readonly stopNs: Nanoseconds;
 }
 
@@ -31,16 +34,26 @@ export function listUnsentOperations(operations: OperationTable, period: Workloa
   }
   const count = Math.ceil((stopNs - lastDueNs) / stepNs) - 1;
   if (inFlight < clients && stopNs - lastDueNs - stepNs < JITTER_NS) return [];
-  const reads = Math.floor(count * readRatio);
-  const [readStepNs, writeStepNs] = [stepNs / readRatio, stepNs / (1 - readRatio)];
-  return [
-    { isRead: true, count: reads, firstDueNs: lastDueNs + readStepNs, intervalNs: readStepNs, stopNs },
-    { isRead: false, count: count - reads, firstDueNs: lastDueNs + stepNs, intervalNs: writeStepNs, stopNs },
-  ].filter((unsent) => unsent.count > 0);
+  const series = { lastDueNs, stepNs, readRatio, stopNs };
+  return [true, false]
+    .map((isRead) => ({
+      ...series,
+      isRead,
+      count: countOfKind(count, readRatio, isRead),
+      firstDueNs: lastDueNs + stepNs * (isRead ? Math.ceil(1 / readRatio) : 1),
+    }))
+    .filter((unsent) => unsent.count > 0);
 }
 
 /** Returns how many of the operations were due at or before a time. */
-export function countDueBy({ count, firstDueNs, intervalNs }: UnsentOperations, atNs: Nanoseconds): number {
-  if (atNs < firstDueNs) return 0;
-  return Math.min(count, Math.floor((atNs - firstDueNs) / intervalNs) + 1);
+export function countDueBy(unsent: UnsentOperations, atNs: Nanoseconds): number {
+  const { isRead, count, lastDueNs, stepNs, readRatio } = unsent;
+  const steps = Math.max(Math.floor((atNs - lastDueNs) / stepNs), 0);
+  return Math.min(count, countOfKind(steps, readRatio, isRead));
+}
+
+/** The reads are taken to be evenly spread. */
+function countOfKind(operations: number, readRatio: number, isRead: boolean): number {
+  const reads = Math.floor(operations * readRatio);
+  return isRead ? reads : operations - reads;
 }
