@@ -203,7 +203,7 @@ function describeLongWait(result: RunResult): string | undefined {
     return `${waited}, although ${wait.outages.length === 1 ? 'that outage lasted' : 'the outages in that time add up to'} only ${formatDuration(wait.outageNs)}`;
   const since = `${waited} from ${formatRunTime(info, wait.fromNs)}`;
   return wait.cutOffBy
-    ? `${since} because ${describeInjection(wait.cutOffBy)}, but the other nodes had no outage`
+    ? `${since} because ${describeInjection(wait.cutOffBy)}, but the other nodes had no outage in that time`
     : `${since}, which does not count as an outage`;
 }
 
