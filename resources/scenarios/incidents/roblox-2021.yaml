@@ -27,12 +27,13 @@ model:
 
 scenario:
   cluster: { nodes: 5, profile: consul, options: { syncsPerAppend: 2 } }
-  workload: { clients: 4, perSecond: 40 }
+  # Each write keeps a client busy for up to 12 s, so fewer clients could not sustain this load.
+  workload: { clients: 60, perSecond: 5 }
   steps:
     - let: { $slow: leader }
     - after: 1s
       slowDisk: { node: $slow, write: 1s }
-      for: 20s
+      for: 30s
       as: slow
     - after: 5s
       wait: { operations: 1 }
@@ -57,7 +58,7 @@ notes:
   - after: { wait: slow is over }
     title: $slow was never replaced
     text: >-
-      For 20 s the median write took at least 2 s, although four nodes had fast disks. Raft replaces a silent
+      For 30 s the median write took at least 2 s, although four nodes had fast disks. Raft replaces a silent
       leader, not a slow one.
     highlight: [$slow]
 
@@ -69,12 +70,12 @@ fix:
     nodes form a majority without it. This is a workaround: the disk is no faster.
   with:
     expect:
-      - writeLatency: { p50: { atMost: 300ms } }
+      - writeLatency: { p50: { atMost: 300ms }, during: slow }
       - leaderChanges: { atLeast: 1, during: slow }
       - acknowledgedWritesLost: 0
       - noFinding: true
   edits:
-    - { after: { wait: { operations: 1 } }, insert: [{ transfer: follower }, { after: 1s, measure: start }] }
+    - { after: { wait: { operations: 1 } }, insert: [{ transfer: follower }] }
   notes:
     - after: { as: slow }
       title: The disk of $slow becomes slow
@@ -88,7 +89,6 @@ fix:
     - after: { wait: slow is over }
       title: Writes were fast again
       text: >-
-        Until the transfer, writes took seconds, as before. The measured time starts a second after the transfer,
-        when the waiting writes have been answered. In that time, the median write took less than 300 ms, although
-        the disk of $slow was still slow.
+        For about 10 s, until the transfer, writes took seconds, as before. Afterwards they took milliseconds,
+        although the disk of $slow was still slow.
       highlight: [$new]
