@@ -147,6 +147,8 @@ function describeFix({ change, sample }: Judgement, { baseline, baselineRow }: C
     listReadings(sample.trials, 'unavailable'),
     'unavailable',
   );
+  if (outcome === 'helps' && (change.unavailableMs.p50 ?? 0) >= SMALLEST_DIFFERENCE.unavailable)
+    return 'shortened this outage, but not prevented it';
   return outcome === 'hurts' && change.effects.includes(PREVENTS_ELECTION)
     ? `prevented the election, but writes would have stopped for ${formatChangedMs(baselineRow.unavailableMs.p50 ?? 0, change.unavailableMs.p50 ?? 0)}`
     : `${sample.variant.isRemedy ? 'ended' : 'prevented'} this incident`;

@@ -144,6 +144,15 @@ it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ n
   );
 });
 
+it.each([
+  ['cloudflare-2020', 0, 'prevented this incident'],
+  ['stalled-leader', 700, 'shortened this outage, but not prevented it'],
+  ['roblox-2021', 0, 'ended this incident'],
+])('says how much of %s its fix removes', async (name, fix, benefit) => {
+  const { headline } = await answer(createModel({ famous: `incidents/${name}` }), { fix }, 'fix');
+  expect(headline).toBe(`The fix would have ${benefit}`);
+});
+
 it('says in the terminal which of several incidents it answers for', async () => {
   const result = await answer(createModel({ incident: 2, incidentCount: 3 }), {});
   expect(result.summary.join(' ')).not.toContain('incident 2');
