@@ -5,8 +5,8 @@ title: Leaders far from their clients
 group: Many ranges
 description: >-
   Each of 100 ranges has a replica in Virginia, Ireland and Tokyo. The clients are in Virginia, but the leaders
-  prefer Tokyo, so a write takes about 300 ms. When Tokyo fails, every range elects a closer leader, and writes
-  get faster. This is the lab's Raft with CockroachDB's timers, in the simulation.
+  prefer Tokyo, so a write takes about 300 ms. When Tokyo fails, every range has an outage of a few seconds and
+  elects a closer leader. Writes then get faster. This is the lab's Raft with CockroachDB's timers, in the simulation.
 
 cluster:
   nodes: 9

@@ -21,7 +21,7 @@ established:
 model:
   - We assume that the link failed more than once. The sources do not establish that.
   - PreVote is off, as it was by default before etcd 3.5. The paper suggests that PreVote might have prevented the outage. We do not know what Cloudflare changed.
-  - The clients queue their writes during an interruption and send them afterwards, so the totals hardly change.
+  - A client gives up on a write after 500 ms, so some writes fail in each interruption. The others wait in a queue and succeed afterwards, so the throughput hardly changes.
   - The scenario shows short interruptions, which stop if the third node wins an election. It does not model the database failovers.
 realSystems: [etcd]
 

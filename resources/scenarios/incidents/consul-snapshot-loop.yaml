@@ -94,5 +94,7 @@ fix:
       highlight: [$leader.log]
     - after: { wait: { caughtUp: $late } }
       title: $late has restored a snapshot that is recent enough
-      text: The restore was as slow as before, but $leader still has the entries that follow it. The loop has ended.
+      text: >-
+        The first snapshot only caught $late up to the time of its restart. This restore was just as slow, but $leader
+        still has the entries that follow it. The loop has ended.
       highlight: [$late.log]

@@ -18,7 +18,7 @@ established:
   - When the leader's log store hung, the followers still heard from the leader, writes timed out, and no election began.
   - CockroachDB ends a node whose disk has stalled for 20 s.
 model:
-  - Three nodes that imitate hashicorp/raft, with election timeouts of 1 to 2 s. The stall ends after 20 s, whereas the reported one had no end.
+  - Three nodes that imitate hashicorp/raft, with election timeouts of 1 to 2 s. The stalled write completes after 21 s, whereas the reported stall had no end.
   - >-
     `diskStallTimeoutMs` is the lab's own option, modelled on CockroachDB's limit. Here the limit is 5 s, and the
     leader steps down instead of exiting.
@@ -37,7 +37,7 @@ scenario:
       wait: $old is leader
     - wait: stall is over
     - wait: { operations: 10 }
-    - end: run
+    - { after: 1s, end: run }
   expect:
     - writesStop: { during: stall }
     - noLeaderChange: { during: stall }
