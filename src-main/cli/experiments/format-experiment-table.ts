@@ -13,6 +13,7 @@ import { TRIAL_EVENTS } from '../../experiments/model/trial-events.ts';
 import { countValues } from '../../experiments/statistics/sample.ts';
 import { formatExactNumber, formatInteger, formatReachedRate } from '../../text/amounts.ts';
 import { measureColumns } from '../../text/measure-columns.ts';
+import { roundToStep } from '../../text/time-format.ts';
 import { COLUMNS } from '../format-answer.ts';
 import { COLUMN_GAP, formatTextTable } from '../table.ts';
 
@@ -89,7 +90,8 @@ export function formatExperimentTable(
 
 function format(value: number | null = null, atLeast: number | null = null): string {
   if (value !== null) return formatMeasureValue(value);
-  return atLeast === null ? '-' : `≥ ${formatMeasureValue(atLeast < 100 ? atLeast : Math.floor(atLeast))}`;
+  if (atLeast === null) return '-';
+  return `≥ ${formatMeasureValue(atLeast < 100 ? atLeast : roundToStep(atLeast, 1, 'down'))}`;
 }
 
 function formatMedian(row: Row): string {

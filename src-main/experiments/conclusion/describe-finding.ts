@@ -101,7 +101,10 @@ function describeMedians(
   if (low === undefined || high === undefined) return `${subject} is unknown.`;
   const quote = (row: KnownRow): string => `${words.format(row.median)} ${describeCondition(row)}`.trim();
   if (low === high) return `${subject} was ${quote(low)}.`;
-  const range = `ranged from ${quote(low)} to ${quote(high)}`;
+  const range =
+    words.format(low.median) === words.format(high.median)
+      ? `was ${words.format(low.median)} in each configuration${isPartial ? ' that is compared' : ''}`
+      : `ranged from ${quote(low)} to ${quote(high)}`;
   if (sweeps.length === 0) return `${subject} ${range}.`;
   const needed = Math.min(...sweeps.map(({ trialsNeeded = 0 }) => trialsNeeded));
   if (needed > 0)

@@ -176,6 +176,15 @@ describe('the conclusion', () => {
     );
   });
 
+  it('gives no range for medians that read the same', () => {
+    expect(
+      conclude([
+        [{ profile: 'a' }, [190.1]],
+        [{ profile: 'b' }, [190.2]],
+      ]),
+    ).toContain('The time was 190 ms in each configuration.');
+  });
+
   it('finds the difference with the number of trials that it asked for', () => {
     expect(
       conclude([

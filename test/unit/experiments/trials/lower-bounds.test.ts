@@ -19,6 +19,15 @@ const summarize = (measures, all) =>
 const repeat = (length, reading) => Array.from({ length }, () => reading);
 const OUTAGES = { id: 'unavailable', title: 'Time in outages' };
 
+it.each([
+  [59_999.999_999, '≥ 60,000'],
+  [59_999.9, '≥ 59,999'],
+])('rounds the bound %s down, unless it lacks only nanoseconds', (atLeast, shown) => {
+  const rows = [readRow({}, toTrials(repeat(3, { election: { atLeast } })), 'election')];
+  const measure = { id: 'election', title: 'Election', unit: 'ms' };
+  expect(formatExperimentTable(rows, measure, { others: [], names: {}, quantiles: [50] })).toContain(shown);
+});
+
 it('marks each measure of a trial on its own', () => {
   const all = repeat(3, { leaderless: { atLeast: 182 }, election: 181, termsWithoutLeader: { atLeast: 4 } });
   const [first, ...others] = Object.keys(all[0]).map((id) => ({
