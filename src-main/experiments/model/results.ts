@@ -58,7 +58,7 @@ export interface MeasureTitleAndUnit {
   readonly title: string;
   /** One of `ms`, `count`, `bytes`, `per second` and `%`. */
   readonly unit: string;
-  /** For a latency: the operations that it describes, and whether it leaves out those without an answer. */
+  /** For a latency: the operations that it describes. */
   readonly latency?: { readonly of: 'write' | 'read' };
 }
 

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { CONFIDENCE_BANDS_MAX, getMeasureCertainty, withUnit } from '../../../src-main/api/index.ts';
 import { describeCdfChart, describeHistogram } from '../../../src-main/explain/charts/describe-charts.ts';
 import { listLegendEntries } from '../../components/charts/chart-style.ts';
-import type { ChartTable } from '../../components/charts/chart-table.ts';
+import type { ChartTable, TableCell } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
 import type { DistributionMetric } from '../../../src-main/explain/charts/distribution-metrics.ts';
@@ -104,9 +104,9 @@ const charts = computed(() => {
     histogram: describeHistogram(caption, quantity, series.value),
   };
 });
-function markBound(percentile: Percentile | null): number | string | null {
+function markBound(percentile: Percentile | null): TableCell {
   if (percentile === null) return null;
-  return percentile.isLowerBound ? `≥ ${Math.floor(percentile.ms)}` : percentile.ms;
+  return percentile.isLowerBound ? { atLeast: percentile.ms } : percentile.ms;
 }
 const table = computed<ChartTable>(() => ({
   columns: [
