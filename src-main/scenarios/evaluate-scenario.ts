@@ -143,7 +143,7 @@ export interface ScenarioResult {
    * or if that is unknown.
    */
   catchUps?: CatchUp[];
-  /** Set if the load was not sustained when a workload ended. With several workloads, it describes the worst one. */
+  /** Set if operations were queued when a workload ended. With several workloads, it describes the worst one. */
   backlog?: Backlog;
   /** The numbers of messages. `dropped` counts all undelivered messages, including those in flight at the end. */
   messages: { sent: number; delivered: number; dropped: number };

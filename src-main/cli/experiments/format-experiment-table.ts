@@ -67,7 +67,7 @@ export function formatExperimentTable(
   ];
   if (rows.some(({ latencyParts }) => latencyParts))
     columns.push(
-      { heading: 'client wait', format: ({ latencyParts }) => format(latencyParts?.queuedMs) },
+      { heading: 'wait for a client', format: ({ latencyParts }) => format(latencyParts?.queuedMs) },
       { heading: 'answer', format: ({ latencyParts }) => format(latencyParts?.answerMs) },
     );
   if (rows.some(({ timedOut }) => timedOut > 0))
@@ -162,7 +162,8 @@ function addBars(rows: readonly TableRow[], columns: readonly Column[]): string 
 
 /** Saturated clients show the rate that they can reach. Otherwise the rate is the mean over the workload. */
 function formatSentRate({ perSecond, backlog }: Row): string {
-  if (backlog === undefined) return perSecond === undefined ? '-' : formatExactNumber(perSecond);
+  if (backlog === undefined || backlog.trend === 'rising')
+    return perSecond === undefined ? '-' : formatExactNumber(perSecond);
   const { trend, reachedPerSecond, sent, due } = backlog;
   const rate = trend === 'saturated' ? reachedPerSecond : (backlog.perSecond * sent) / due;
   return `${formatReachedRate(rate)} of ${formatExactNumber(backlog.perSecond)}`;

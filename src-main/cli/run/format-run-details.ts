@@ -23,7 +23,7 @@ export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatc
     ...wholeClusterLines(result),
     ...clientLines(result),
     `rules       ${formatRuleCounts(result)}`,
-    `operations  ${backlog ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
+    `operations  ${backlog && backlog.due > backlog.sent ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
     `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');

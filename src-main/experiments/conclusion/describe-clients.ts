@@ -3,7 +3,7 @@ import { formatInteger } from '../../text/amounts.ts';
 import { capitalize, pluralize } from '../../text/words.ts';
 import {
   adviseOnOverload,
-  describeUnsent,
+  describeQueueAtEnd,
   formatLatencyParts,
   formatOverloadTitle,
 } from '../../trace/wording/describe-load.ts';
@@ -50,7 +50,7 @@ export function describeOverloads(
   const subject = `In a typical ${where}${worst.overload.trials < worst.trials ? ' that fell behind' : ''}`;
   return [
     ...findings,
-    `${subject}, ${describeUnsent(backlog)}`,
+    `${subject}, ${describeQueueAtEnd(backlog)}`,
     describeMoreClients(all, worst) ?? adviseOnOverload(backlog, isSimulated),
   ];
 }
@@ -119,14 +119,17 @@ export function describeDoubtfulLoads(rows: readonly Row[]): string {
   );
 }
 
-/** Counts the unsent operations of the row whose draining queue was longest at the end. Empty if there is none. */
+/** Describes the queues that were no overload: the longest that was draining, and the first that was rising. */
 export function describeUndrainedQueues(all: readonly Row[]): string {
-  const rows = all.flatMap((row) =>
-    row.backlog?.trend === 'draining' ? { ...row, backlog: row.backlog } : [],
-  );
-  const [worst] = rows.sort((a, b) => a.backlog.sent / a.backlog.due - b.backlog.sent / b.backlog.due);
-  const place = worst && describePlaces([worst]);
-  return worst ? `In a typical trial${place && ` ${place}`}, ${describeUnsent(worst.backlog)}` : '';
+  const rows = all
+    .flatMap((row) => (row.backlog ? { ...row, backlog: row.backlog } : []))
+    .sort((a, b) => a.backlog.sent / a.backlog.due - b.backlog.sent / b.backlog.due);
+  return ['draining', 'rising']
+    .flatMap((trend) => rows.find(({ backlog }) => backlog.trend === trend) ?? [])
+    .map(
+      (row) => `${`In a typical trial ${describePlaces([row])}`.trim()}, ${describeQueueAtEnd(row.backlog)}`,
+    )
+    .join(' ');
 }
 
 /** Gives the two parts of the latency with the longest queue. Empty if no queue is material. */

@@ -35,7 +35,7 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
   const sweeps = grouped.filter((sweep) => sweep.parameter === parameter);
   const divided = sweeps.filter(isOfRates).flatMap((sweep) => {
     const rows = sweep.rows.toSorted((one, other) => getRate(one) - getRate(other));
-    const count = rows.filter(({ overload, backlog }) => !overload && !backlog).length;
+    const count = rows.filter((row) => !row.overload && (!row.backlog || isLatencyRising(row))).length;
     // Clients also keep their rate if every operation fails.
     const isClear =
       rows.slice(0, count).every(({ median, behind }) => behind > 0 || (median !== null && median > 0)) &&
@@ -58,10 +58,17 @@ function getRate({ perSecond = 0 }: Row): number {
   return perSecond;
 }
 
+function isLatencyRising({ backlog }: Row): boolean {
+  return backlog?.trend === 'rising';
+}
+
 /** Many clients can keep a rate for a short trial while their operations pile up in the cluster. */
 function findStrained(rising: readonly Row[]): Row | undefined {
   return rising.find(
-    (row) => row.behind > 0 || [...row.speeds.keys()].some((id) => isStrained(row, rising, id)),
+    (row) =>
+      row.behind > 0 ||
+      isLatencyRising(row) ||
+      [...row.speeds.keys()].some((id) => isStrained(row, rising, id)),
   );
 }
 
@@ -118,7 +125,7 @@ export function describeRateSweeps(
     return [
       `${limit}.`,
       ...(overloaded && sweep === first
-        ? [`The highest rate reached was ${formatReachedRate(reached)}.`, cause]
+        ? [`The highest rate reached was ${formatReachedRate(reached)} per second.`, cause]
         : []),
       typical ? `At the sustained rates, ${typical}.` : '',
     ].filter(Boolean);
@@ -132,9 +139,15 @@ function formatTopRate({ rows }: RateSweep): string {
 function describeLimit(sweep: RateSweep): string {
   const { sustained, strained, overloaded } = sweep;
   const backlog = overloaded?.overload?.backlog;
-  if (backlog === undefined && strained !== undefined)
-    return `the cluster may have been falling behind at ${formatExactNumber(getRate(strained))} per second, which only a longer trial can show`;
-  if (backlog === undefined) return `every rate was sustained, up to ${formatTopRate(sweep)}`;
+  const doubt =
+    strained &&
+    `the cluster may have been falling behind at ${formatExactNumber(getRate(strained))} per second`;
+  if (backlog === undefined)
+    return doubt
+      ? `${doubt}, which only a longer trial can show`
+      : `every rate was sustained, up to ${formatTopRate(sweep)}`;
+  if (sustained === undefined && doubt)
+    return `a load of ${formatLoad(backlog)} was not sustained, and ${doubt}`;
   if (sustained === undefined) return `even the lowest load of ${formatLoad(backlog)} was not sustained`;
   const load = formatLoad({ ...backlog, perSecond: getRate(sustained) });
   return `a load of ${load} was sustained, and ${formatExactNumber(backlog.perSecond)} was not`;

@@ -67,7 +67,7 @@ export const RESULTS_TABLES = [
     --   a latency's name with Queued or Answer: its wait for a free client, and the cluster's answer, in ms
     --   deposedLeaders: how often a timeout deposed a connected leader, outside the measured failover
     --   loadPerSecond: the rate of the workload
-    --   loadTrend: if operations were still queued at the end, 0 (draining), 1 (saturated) or 2 (blocked)
+    --   loadTrend: if operations were still queued at the end, 0 (draining), 1 (saturated), 2 (blocked) or 3 (rising)
     --   loadClients, loadDue, loadSent, loadReachedPerSecond, loadReadShare: the other fields of that
     --     queue, as in the backlog of the JSON output
     point INTEGER NOT NULL,

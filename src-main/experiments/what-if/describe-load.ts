@@ -2,7 +2,7 @@
 import { pluralize } from '../../text/words.ts';
 import {
   adviseOnOverload,
-  describeUnsent,
+  describeQueueAtEnd,
   formatLatencyParts,
   formatOverloadTitle,
 } from '../../trace/wording/describe-load.ts';
@@ -25,7 +25,7 @@ export function describeBaselineLoad(baseline: Sample): string[] {
   const parts = summarizeLatencyParts(trials, 'commitLatencyP99').latencyParts;
   return [
     backlog &&
-      `${describeOverload(baseline)} In a typical one, ${describeUnsent(backlog)} ${adviseOnOverload(backlog, trials[0]?.noise === null)}`,
+      `${describeOverload(baseline)} In a typical one, ${describeQueueAtEnd(backlog)} ${adviseOnOverload(backlog, trials[0]?.noise === null)}`,
     parts && `The latency has two parts: ${formatLatencyParts(parts.queuedMs, parts.answerMs)}.`,
   ].filter((sentence) => sentence !== undefined);
 }

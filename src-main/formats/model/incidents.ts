@@ -164,7 +164,7 @@ export interface IncidentSummary extends WarningAccount, Story, FateFields {
   readonly incidents: readonly Incident[];
   /** In time order. */
   readonly slowdowns: readonly DescribedSlowdown[];
-  /** Set if the load was not sustained when a workload ended. */
+  /** Set if operations were queued when a workload ended. */
   readonly backlog?: Backlog;
   /** One line about the faults that showed no effect. Empty if there are none. */
   readonly quietFaults: string;

@@ -1,7 +1,7 @@
 /** The sentences about a load that was not sustained, and about the parts of a latency. Runs and experiments share them. */
 import { formatExactNumber, formatInteger, formatReachedRate } from '../../text/amounts.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { pluralize } from '../../text/words.ts';
+import { capitalize, pluralize } from '../../text/words.ts';
 import { isOverload, type Backlog } from '../model/load/backlog.ts';
 import { CLIENTS_MAX } from '../model/load/clients-max.ts';
 
@@ -28,9 +28,11 @@ export function formatOverloadTitle(backlog: Backlog): string {
   return `The load of ${formatLoad(backlog)} was not sustained`;
 }
 
-/** Says how many operations were due and sent, and why. */
-export function describeUnsent(backlog: Backlog): string {
+/** Says how many operations were due and sent, and why. It does not begin with a capital letter. */
+export function describeQueueAtEnd(backlog: Backlog): string {
   const { trend, due, sent } = backlog;
+  if (trend === 'rising')
+    return `the latency was still rising when the workload ended. Only a longer run can show whether the cluster sustains ${formatLoad(backlog)}.`;
   const unsent = formatUnsent(backlog);
   if (trend === 'draining') return `${unsent}, because the workload ended before the clients had caught up.`;
   const counts = due === sent ? `${unsent}.` : `${unsent}. Only ${pluralize(sent, 'was', 'were')} sent.`;
@@ -58,10 +60,10 @@ export function adviseOnOverload(
   return `Set workload.clients to ${suggested}. If the rate does not rise, the cluster ${isSimulated ? '' : 'or this machine '}is the limit.`;
 }
 
-/** Returns the sentences that follow the title of an overload, or the one sentence about a draining queue. */
+/** Returns the sentences that follow the title of an overload, or those about a queue that is no overload. */
 export function describeBacklog(backlog: Backlog, isSimulated: boolean): string {
-  const unsent = describeUnsent(backlog);
-  return isOverload(backlog) ? `${unsent} ${adviseOnOverload(backlog, isSimulated)}` : unsent;
+  const queue = capitalize(describeQueueAtEnd(backlog));
+  return isOverload(backlog) ? `${queue} ${adviseOnOverload(backlog, isSimulated)}` : queue;
 }
 
 /** Formats the two parts of a latency, such as `742 ms waiting for a free client, and 101 ms for the cluster's answer`. */

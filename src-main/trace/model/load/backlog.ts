@@ -1,10 +1,10 @@
-export const BACKLOG_TRENDS = ['draining', 'saturated', 'blocked'] as const;
+export const BACKLOG_TRENDS = ['draining', 'saturated', 'blocked', 'rising'] as const;
 
-/** The queue of a workload whose clients were still behind their rate when it ended. */
+/** The queue of operations that a workload had when it ended. */
 export interface Backlog {
   /**
    * `draining`, or one of two overloads: `saturated` if all clients were busy, and `blocked` if they were waiting for
-   * an outage to end.
+   * an outage to end. It is `rising` if the clients kept their rate, but the latency rose steadily until the end.
    */
   readonly trend: (typeof BACKLOG_TRENDS)[number];
   /** The workload's rate. `clients` is its number of clients. */
@@ -13,7 +13,7 @@ export interface Backlog {
   /** The number of operations that were due since the workload began. `sent` counts those that were sent. */
   readonly due: number;
   readonly sent: number;
-  /** The rate at which the clients sent operations while all of them were busy. */
+  /** The rate at which the clients sent operations while all of them were busy. For `rising`, the rate of the answers. */
   readonly reachedPerSecond: number;
   /** The fraction of the sent operations that were reads. */
   readonly readShare: number;

@@ -2,6 +2,7 @@
 import type { Nanoseconds } from '../events.ts';
 import { selectWorstBacklog, type Backlog } from './backlog.ts';
 import type { WorkloadPeriod } from './command-history.ts';
+import { findRisingLatency } from './find-rising-latency.ts';
 import type { MeasuredWindow } from './measured-window.ts';
 import type { ClientRecord } from './client-record.ts';
 import type { OperationTable, TimedOperation } from './operation-table.ts';
@@ -26,8 +27,13 @@ export function findWorstBacklog(
       (period) =>
         period.perSecond > 0 && period.toNs > fromNs && period.fromNs < toNs && period.toNs <= kept.toNs,
     );
+  const latestFaultNs = history.faultsNs.at(-1) ?? 0;
   return selectWorstBacklog(
-    periods.map((period) => findBacklog(period, listSent(operations, period), history.faultsNs.at(-1) ?? 0)),
+    periods.map(
+      (period) =>
+        findBacklog(period, listSent(operations, period), latestFaultNs) ??
+        findRisingLatency(operations, period, latestFaultNs),
+    ),
   );
 }
 

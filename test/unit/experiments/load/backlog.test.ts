@@ -4,6 +4,7 @@ import { VirtualTimeline } from '../../../../src-main/simulation/engine/timeline
 import { findWorstBacklog } from '../../../../src-main/trace/model/load/find-backlog.ts';
 import { adviseOnOverload, describeBacklog } from '../../../../src-main/trace/wording/describe-load.ts';
 import { createClientLog } from '../../../support/create-client-log.ts';
+import { Random } from '../../../twins/random.ts';
 
 const MS = 1e6;
 
@@ -112,5 +113,51 @@ describe('the backlog of a workload', () => {
       /^The lab cannot generate this load: at this latency it needs at least 4\d\d clients/,
     );
     expect(adviseOnOverload(runLoad(8, 50, 5_000, () => 301).backlog, false)).toContain('or this machine');
+  });
+});
+
+describe('a queue inside the cluster', () => {
+  /** Answers one operation at a time. */
+  function serving(serviceMs) {
+    let freeMs = 0;
+    return (atMs) => (freeMs = Math.max(freeMs, atMs) + serviceMs()) - atMs;
+  }
+
+  it('is found while clients are still free', () => {
+    const { backlog } = runLoad(
+      64,
+      50,
+      5_000,
+      serving(() => 1_000 / 48),
+    );
+    expect(backlog).toMatchObject({ trend: 'rising', due: 250, sent: 250 });
+    expect(backlog.reachedPerSecond).toBeCloseTo(48, 0);
+    expect(describeBacklog(backlog, true)).toBe(
+      'The latency was still rising when the workload ended. Only a longer run can show whether the cluster sustains 50 writes per second.',
+    );
+  });
+
+  it('is not found in jitter, in a step, or in a rise that has ended', () => {
+    const random = new Random(1);
+    const jitter = Array.from({ length: 200 }, () => () => random.integer(2, 400));
+    const others = [(atMs) => (atMs < 1_500 ? 2 : 300), (atMs) => Math.min(atMs, 1_000) / 10 + 2];
+    for (const answerMs of [...jitter, ...others])
+      expect(runLoad(64, 20, 3_000, answerMs).backlog).toBeUndefined();
+  });
+
+  it('is not found in delays that faults raise step by step', () => {
+    const calls = Array.from({ length: 400 }, (_, at) => ({
+      dueMs: 10 * at,
+      tookMs: 20 * Math.ceil((at + 1) / 100),
+    }));
+    const find = (faults) => {
+      const log = createClientLog(calls, [
+        [0, { kind: 'workload', clients: 64, perSecond: 100 }],
+        ...faults.map((atMs) => [atMs, { kind: 'zero-fault' }]),
+        [4_000, { kind: 'end' }],
+      ]);
+      return findWorstBacklog(log, log.measure([], 4_000 * MS).window)?.trend;
+    };
+    expect([find([]), find([1_000, 2_000, 3_000])]).toEqual(['rising', undefined]);
   });
 });

@@ -117,8 +117,32 @@ it.each(['2s', '6s'])('finds the capacity of a cluster in trials of %s', async (
     measures: ['writeLatency'],
   });
   expect(text).toMatch(
-    /^A load of 450 writes per second was sustained, and 600 was not\. The highest rate reached was 4[678]\d\./,
+    /^A load of 450 writes per second was sustained, and 600 was not\. The highest rate reached was 4[678]\d per second\./,
   );
+});
+
+it('does not call the lowest rate sustained if it is just above the capacity', async () => {
+  const { text } = await runExperiment({
+    scenario: {
+      cluster: { ...cluster, options: { maxEntriesPerMessage: 1, maxInflightMessages: 1 } },
+      workload: { perSecond: '<rate>', clients: 32 },
+      steps: [delay('10ms'), end('4s')],
+    },
+    grid: { rate: [50, 200] },
+    measures: ['writeLatency'],
+  });
+  expect(text).toMatch(
+    /^A load of 200 writes per second was not sustained, and the cluster may have been falling behind at 50 per second\. The highest rate reached was 4[678] per second\./,
+  );
+});
+
+it('gives the slowest write of a stall, which waited for the cluster and not for a client', async () => {
+  const { text } = await runScenario({
+    cluster,
+    workload: { perSecond: 100, clients: 2 },
+    steps: [{ after: '1s', pause: 'leader', for: '200ms' }, end('3s')],
+  });
+  expect(text).toMatch(/The slowest write took (?:19|20)\d ms\./);
 });
 
 it.each([
