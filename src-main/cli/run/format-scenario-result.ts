@@ -116,12 +116,18 @@ function measuredLines(
   return rows.filter(([, text]) => text !== '').map(([label, text]) => formatRow(label, text));
 }
 
-function describeOperations({ operations }: ScenarioResult, summary: RunAccount | undefined): string[] {
+function describeOperations(
+  { operations, backlog }: ScenarioResult,
+  summary: RunAccount | undefined,
+): string[] {
   const { invoked, acknowledged, lost, underReplicated } = operations;
+  const hasUnsent = backlog !== undefined && backlog.due > backlog.sent;
   const writes = (count: number): string =>
     pluralize(count, 'acknowledged write was', 'acknowledged writes were');
   return [
-    ...(acknowledged < invoked ? [`${describeSuccesses(operations, summary?.casMismatches)}.`] : []),
+    ...(acknowledged < invoked
+      ? [`${describeSuccesses(operations, summary?.casMismatches, hasUnsent)}.`]
+      : []),
     ...(lost && lost !== summary?.lostWrites ? [`${writes(lost)} lost.`] : []),
     ...(lost === null && acknowledged > 0
       ? ['The run does not show whether acknowledged writes were lost.']

@@ -350,7 +350,11 @@ async function describeClients(
   const { operations } = await ask('totals', {});
   if (operations.invoked === 0) return [];
   const mismatches = operations.failed > 0 ? await loadCasMismatches(ask, info) : undefined;
-  return [`${describeSuccesses(operations, mismatches)}.`, ...(measures ? describeMeasures(measures) : [])];
+  const hasUnsent = measures !== undefined && measures.writes.unsent + measures.reads.unsent > 0;
+  return [
+    `${describeSuccesses(operations, mismatches, hasUnsent)}.`,
+    ...(measures ? describeMeasures(measures) : []),
+  ];
 }
 
 function describeFindings(

@@ -17,8 +17,9 @@ export async function loadCasMismatches(ask: TraceQueryFunction, info: TraceInfo
 export function describeSuccesses(
   { invoked, acknowledged }: { readonly invoked: number; readonly acknowledged: number },
   mismatches: CasMismatches | undefined,
+  hasUnsent: boolean,
 ): string {
-  const all = pluralize(invoked, 'client operation');
+  const all = pluralize(invoked, hasUnsent ? 'sent operation' : 'client operation');
   if (!mismatches?.count) return `${formatCount(acknowledged)} of ${all} succeeded`;
   const { count, isLowerBound } = mismatches;
   const others = pluralize(count, 'was a compare-and-set', 'were compare-and-sets');
