@@ -131,7 +131,14 @@ export interface ScenarioResult {
   /** The longest time that an operation waited for its answer, with `isLowerBound` if a wait had not ended. */
   longestDowntime: { atMs: number; ms: number; isLowerBound?: true } | null;
   /** The numbers of client operations. `failed` includes a compare-and-set that found another value. */
-  operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
+  operations: {
+    invoked: number;
+    acknowledged: number;
+    failed: number;
+    unknown: number;
+    /** The operations that were due in the measured time, but never sent. */
+    unsent: number;
+  } & WriteLosses;
   /** The latency of the writes, from when they were due. Absent if none was. */
   writeLatencyMs?: LatencyPercentiles;
   /** The same for reads. */
@@ -545,7 +552,11 @@ function result(
     ...(unasked.length === 0 ? {} : { downUnasked: unasked }),
     ...(totals.ballots === undefined ? {} : { ballots: totals.ballots }),
     ...toClientResults(outcome),
-    operations: { ...(run.cluster ?? totals).operations, ...losses },
+    operations: {
+      ...(run.cluster ?? totals).operations,
+      unsent: outcome.clients.writes.unsent + outcome.clients.reads.unsent,
+      ...losses,
+    },
     messages: (run.cluster ?? totals).messages,
     violations: verdict.violations,
     findings: verdict.findings.map(({ rule, text, atNs, origin, events, group }) => {

@@ -14,7 +14,7 @@ import { formatTextTable } from '../table.ts';
 
 /** @param mismatches The failed operations that were answered. */
 export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatches): string {
-  const { operations, backlog, messages, trace, groups } = result;
+  const { operations, messages, trace, groups } = result;
   return [
     ...(groups === undefined ? [] : [`Range ${groups.selected} only:`]),
     formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
@@ -23,7 +23,7 @@ export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatc
     ...wholeClusterLines(result),
     ...clientLines(result),
     `rules       ${formatRuleCounts(result)}`,
-    `operations  ${backlog && backlog.due > backlog.sent ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
+    `operations  ${operations.unsent > 0 ? `${operations.unsent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
     `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');

@@ -116,17 +116,13 @@ function measuredLines(
   return rows.filter(([, text]) => text !== '').map(([label, text]) => formatRow(label, text));
 }
 
-function describeOperations(
-  { operations, backlog }: ScenarioResult,
-  summary: RunAccount | undefined,
-): string[] {
-  const { invoked, acknowledged, lost, underReplicated } = operations;
-  const hasUnsent = backlog !== undefined && backlog.due > backlog.sent;
+function describeOperations({ operations }: ScenarioResult, summary: RunAccount | undefined): string[] {
+  const { invoked, acknowledged, unsent, lost, underReplicated } = operations;
   const writes = (count: number): string =>
     pluralize(count, 'acknowledged write was', 'acknowledged writes were');
   return [
     ...(acknowledged < invoked
-      ? [`${describeSuccesses(operations, summary?.casMismatches, hasUnsent)}.`]
+      ? [`${describeSuccesses(operations, summary?.casMismatches, unsent > 0)}.`]
       : []),
     ...(lost && lost !== summary?.lostWrites ? [`${writes(lost)} lost.`] : []),
     ...(lost === null && acknowledged > 0
