@@ -67,8 +67,8 @@ export function formatExperimentTable(
   ];
   if (rows.some(({ latencyParts }) => latencyParts))
     columns.push(
-      { heading: 'wait for a client', format: ({ latencyParts }) => format(latencyParts?.queuedMs) },
-      { heading: 'answer', format: ({ latencyParts }) => format(latencyParts?.answerMs) },
+      { heading: 'queued (ms)', format: ({ latencyParts }) => format(latencyParts?.queuedMs) },
+      { heading: 'answer (ms)', format: ({ latencyParts }) => format(latencyParts?.answerMs) },
     );
   if (rows.some(({ timedOut }) => timedOut > 0))
     columns.push({

@@ -1,6 +1,7 @@
 /** Says which rate was sustained, if a parameter of the grid sets the rate. */
 import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
 import { capitalize } from '../../text/words.ts';
+import { MATERIAL_SHARE } from '../../trace/model/load/latency.ts';
 import { formatLoad } from '../../trace/wording/describe-load.ts';
 import { describeCondition } from '../model/grid-point-names.ts';
 import { groupIntoSweeps, type GridSweep } from '../model/grid-sweeps.ts';
@@ -9,15 +10,11 @@ import type { Row } from './rows.ts';
 
 /** The limits of more series than this would not fit in a conclusion. */
 const SERIES_MAX = 4;
-/** The changes from the lowest rate, or from a level latency, beyond which the cluster may be falling behind. */
-const STRAIN = { latencyFactor: 2, latencyMs: 10, throughputShare: 0.95 } as const;
-/** A latency is level if `rateFactor` times the rate raises it by at most `latencyFactor`. */
-const LEVEL = { rateFactor: 1.5, latencyFactor: 1.1 } as const;
 
 export interface RateSweep extends GridSweep<Row> {
   /** The row with the highest rate that was sustained, if any. */
   readonly sustained: Row | undefined;
-  /** The row after it, if its clients kept up, but its result suggests a queue in the cluster. */
+  /** The row after it, if a few of its trials fell behind, or if its latency kept rising. */
   readonly strained: Row | undefined;
   /** The row with the lowest rate that was not sustained, if any. */
   readonly overloaded: Row | undefined;
@@ -36,11 +33,10 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
   const divided = sweeps.filter(isOfRates).flatMap((sweep) => {
     const rows = sweep.rows.toSorted((one, other) => getRate(one) - getRate(other));
     const count = rows.filter((row) => !row.overload && (!row.backlog || isLatencyRising(row))).length;
-    // Clients also keep their rate if every operation fails.
     const isClear =
-      rows.slice(0, count).every(({ median, behind }) => behind > 0 || (median !== null && median > 0)) &&
+      rows.slice(0, count).every((row) => row.behind > 0 || isLatencyRising(row) || isServed(row)) &&
       rows.slice(count).every(({ overload }) => overload !== undefined);
-    const strained = findStrained(rows.slice(0, count));
+    const strained = rows.slice(0, count).find((row) => row.behind > 0 || isLatencyRising(row));
     const sustained = rows[(strained ? rows.indexOf(strained) : count) - 1];
     return isClear ? { ...sweep, rows, sustained, strained, overloaded: rows[count] } : [];
   });
@@ -58,35 +54,15 @@ function getRate({ perSecond = 0 }: Row): number {
   return perSecond;
 }
 
-function isLatencyRising({ backlog }: Row): boolean {
-  return backlog?.trend === 'rising';
+/** Clients also keep their rate if their operations fail. */
+function isServed({ median, measured }: Row): boolean {
+  const { writes = 0, reads = 0, unanswered = 0 } = measured ?? {};
+  return median !== null && median > 0 && unanswered <= MATERIAL_SHARE * (writes + reads);
 }
 
 /** Many clients can keep a rate for a short trial while their operations pile up in the cluster. */
-function findStrained(rising: readonly Row[]): Row | undefined {
-  return rising.find(
-    (row) =>
-      row.behind > 0 ||
-      isLatencyRising(row) ||
-      [...row.speeds.keys()].some((id) => isStrained(row, rising, id)),
-  );
-}
-
-function isStrained(row: Row, rising: readonly Row[], measure: string): boolean {
-  const getMedian = ({ speeds }: Row): number => speeds.get(measure) ?? Number.NaN;
-  const [lowest = row] = rising;
-  if (measure === 'throughput')
-    return getMedian(row) / getRate(row) < (STRAIN.throughputShare * getMedian(lowest)) / getRate(lowest);
-  // A queue grows with the rate. A latency that a much higher rate has too is that of batching.
-  const isLevel = (one: Row): boolean =>
-    Number.isFinite(getMedian(one)) &&
-    rising.some(
-      (other) =>
-        getRate(other) >= LEVEL.rateFactor * getRate(one) &&
-        getMedian(other) <= LEVEL.latencyFactor * getMedian(one),
-    );
-  const base = getMedian(rising.slice(0, rising.indexOf(row) + 1).findLast(isLevel) ?? lowest);
-  return getMedian(row) > Math.max(STRAIN.latencyFactor * base, base + STRAIN.latencyMs);
+function isLatencyRising({ backlog }: Row): boolean {
+  return backlog?.trend === 'rising';
 }
 
 function getLimit({ overloaded, strained }: RateSweep): number {

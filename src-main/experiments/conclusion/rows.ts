@@ -19,6 +19,7 @@ import {
   findTypicalBacklog,
   readOverload,
   summarizeLatencyParts,
+  summarizeMeasuredTime,
   type Overload,
 } from '../measures/summarize-load.ts';
 import type { TrialResult } from '../trials/trial.ts';
@@ -26,7 +27,7 @@ import { readSample } from '../trials/values.ts';
 
 /** One measure at one grid point. */
 export interface Row
-  extends Sample, Pick<GridPointResults, 'labels'>, Pick<MeasureStatistics, 'latencyParts'> {
+  extends Sample, Pick<GridPointResults, 'labels' | 'measured'>, Pick<MeasureStatistics, 'latencyParts'> {
   /** Null if the trials that timed out or gave no value leave it unknown. */
   readonly median: number | null;
   /** A lower bound of the median. Null if a trial has no value. */
@@ -56,8 +57,6 @@ export interface Row
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
   readonly perSecond: number | undefined;
-  /** The medians of the throughput and the latencies that the trials stored, which show whether they kept that rate. Empty without one. */
-  readonly speeds: ReadonlyMap<string, number>;
   /** Set if at least half of the trials did not sustain their load. */
   readonly overload: Overload | undefined;
   /** Otherwise, the number of trials that did not. Near the limit, a short trial can fall behind by chance. */
@@ -115,26 +114,12 @@ export function readRow(labels: Row['labels'], trials: readonly TrialResult[], m
     deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
-    speeds: typeof perSecond === 'number' ? readSpeeds(trials) : new Map(),
     overload: isDoubtful ? undefined : overload,
     behind: isDoubtful ? overload.trials : 0,
     backlog: findTypicalBacklog(trials),
+    ...summarizeMeasuredTime(trials),
     ...summarizeLatencyParts(trials, measure),
   };
-}
-
-function readSpeeds(trials: readonly TrialResult[]): Row['speeds'] {
-  const stored = ['throughput', ...LATENCY_MEASURES.keys()].filter((id) =>
-    trials.some(({ readings }) => (readings[id] ?? null) !== null),
-  );
-  // The tail also rises with a load that is sustained, so it is only the last resort.
-  const typical = stored.filter((id) => (LATENCY_MEASURES.get(id)?.share ?? 0.5) === 0.5);
-  return new Map(
-    (typical.length > 0 ? typical : stored).map((id) => [
-      id,
-      estimateQuantile(readSample(trials, id), 0.5).value,
-    ]),
-  );
 }
 
 /** Returns the first of these grid points that has a median, which is the default reference of the comparisons. */

@@ -29,11 +29,12 @@ export function findWorstBacklog(
     );
   const latestFaultNs = history.faultsNs.at(-1) ?? 0;
   return selectWorstBacklog(
-    periods.map(
-      (period) =>
-        findBacklog(period, listSent(operations, period), latestFaultNs) ??
-        findRisingLatency(operations, period, latestFaultNs),
-    ),
+    periods.map((period) => {
+      const sinceNs = Math.max(period.fromNs, latestFaultNs);
+      const isLasting = period.toNs - sinceNs >= getLastingNs(period);
+      const backlog = findBacklog(period, listSent(operations, period), latestFaultNs);
+      return backlog ?? (isLasting ? findRisingLatency(operations, period, sinceNs) : undefined);
+    }),
   );
 }
 

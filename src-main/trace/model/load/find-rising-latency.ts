@@ -8,18 +8,15 @@ import type { OperationTable, TimedOperation } from './operation-table.ts';
 const BLOCKS = 4;
 const BLOCK_SIZE_MIN = 10;
 const SAMPLE_SIZE = 1_000;
-const DURATION_NS_MIN = 1e9;
 /** The latency must rise by this share of the time that passes: 5 ms per second. */
 const SLOPE_MIN = 0.005;
 
-/** @param latestFaultNs Only later operations count, because faults can raise the latency step by step. */
+/** @param sinceNs Only later operations count. No fault may begin after it, because faults can raise the latency step by step. */
 export function findRisingLatency(
   operations: OperationTable,
   { fromNs, toNs, perSecond, clients, readRatio }: WorkloadPeriod,
-  latestFaultNs: Nanoseconds,
+  sinceNs: Nanoseconds,
 ): Backlog | undefined {
-  const sinceNs = Math.max(fromNs, latestFaultNs);
-  if (toNs - sinceNs < DURATION_NS_MIN) return undefined;
   const [first, end] = [operations.countInvokedBefore(sinceNs), operations.countInvokedBefore(toNs)];
   const sample: TimedOperation[] = [];
   for (let row = first; row < end; row += Math.ceil((end - first) / SAMPLE_SIZE))

@@ -236,6 +236,23 @@ describe('a sweep of the rate', () => {
     },
   );
 
+  it('is not called sustained if the clients give up on the queue', async () => {
+    const steps = [
+      { delay: { on: 'all', by: '10ms' } },
+      { workload: { perSecond: '<rate>', clients: 256 } },
+      { after: '3s', end: 'run' },
+    ];
+    const cluster = { nodes: 3, options: { maxEntriesPerMessage: 1, maxInflightMessages: 1 } };
+    const scenario = { cluster, patience: '300ms', steps };
+    const { printed } = await answer({
+      scenario,
+      grid: { rate: [20, 80] },
+      trials: 2,
+      measures: ['throughput'],
+    });
+    expect(printed).not.toMatch(/rate was sustained/);
+  });
+
   it('is not called sustained because many clients hide the queue', async () => {
     const { printed } = await sweep({ perSecond: '<rate>', clients: 256 });
     expect(printed).toContain('The cluster may have been falling behind at 150 per second');
