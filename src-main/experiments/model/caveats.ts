@@ -1,6 +1,6 @@
 /** Describes what the statistics of an experiment do not show. The terminal, the window and figures share these texts. */
-import { formatPercent } from '../../text/amounts.ts';
-import { pluralizePlain } from '../../text/words.ts';
+import { formatInteger, formatPercent } from '../../text/amounts.ts';
+import { pluralize } from '../../text/words.ts';
 import type { GridPointResults, MeasureTitleAndUnit, TrialChecks } from './results.ts';
 import { describeCondition } from './grid-point-names.ts';
 import { formatMeasuredTime } from '../../text/measured-time.ts';
@@ -17,13 +17,13 @@ export function describeSafety(points: readonly CountedTrials[], ruleNames = '')
     points.reduce((total, point) => total + point[field], 0);
   const [checked, violated] = [sum('checked'), sum('violated')];
   if (checked === 0) return 'The trials were not checked for safety.';
-  const trials = pluralizePlain(checked, 'checked trial');
+  const trials = pluralize(checked, 'checked trial');
   const verdict =
     violated > 0
-      ? `Safety was violated in ${violated} of ${trials}${ruleNames && ` (${ruleNames})`}.`
+      ? `Safety was violated in ${formatInteger(violated)} of ${trials}${ruleNames && ` (${ruleNames})`}.`
       : `No safety violation in ${trials}.`;
   const others = sum('trials') + sum('failed') - checked;
-  return others === 0 ? verdict : `${verdict} Not checked: ${pluralizePlain(others, 'trial')}.`;
+  return others === 0 ? verdict : `${verdict} Not checked: ${pluralize(others, 'trial')}.`;
 }
 
 /** Says which time the trials measured. Undefined if no measure depends on it. */
@@ -37,7 +37,7 @@ export function describeMeasuredTimes(
 /** Says how often a run was repeated because the machine slept. Undefined if none was. */
 export function describeRepeatsAfterSleep(repeats = 0): string | undefined {
   if (repeats === 0) return undefined;
-  return `The machine slept during ${pluralizePlain(repeats, 'attempt')}, which the lab discarded and repeated.`;
+  return `The machine slept during ${pluralize(repeats, 'attempt')}, which the lab discarded and repeated.`;
 }
 
 /** The lab adds these expectations itself, and each stands for a violated rule. Stored results have all three. */
@@ -49,13 +49,13 @@ const OF_RULES: ReadonlySet<string> = new Set([
 
 /** Returns one line for each expectation that trials of a grid point did not meet, and one for all violated rules. */
 export function describeUnmetExpectations({ unmet, trials, failed }: CountedTrials): string[] {
-  const all = pluralizePlain(trials + failed, 'trial');
+  const all = pluralize(trials + failed, 'trial');
   const [violation] = unmet.filter(({ text }) => OF_RULES.has(text)).sort((a, b) => b.trials - a.trials);
   return unmet
     .filter((one) => one === violation || !OF_RULES.has(one.text))
     .map((one) => {
       const miss = one === violation ? 'violated a rule' : `did not meet an expectation: ${one.text}`;
-      return `${one.trials} of ${all} ${miss} (trial ${one.firstTrial}: ${one.measured})`;
+      return `${formatInteger(one.trials)} of ${all} ${miss} (trial ${one.firstTrial}: ${one.measured})`;
     });
 }
 
