@@ -9,6 +9,8 @@ interface GeneratedRow {
   readonly scenario: object;
   readonly name: string;
   readonly latencyMs: number;
+  /** The cluster's answer if no client is ever idle. */
+  readonly busyClientsMs: number;
   /** The clients' capacity divided by the rate. */
   readonly headroom: number;
 }
@@ -62,6 +64,8 @@ function generateRow(random: Random, kind: string, perSecond: number): Generated
   };
   const steps = [
     zoneMs > 0 && { transfer: isLeaderNear ? 'n1' : 'n2' },
+    // A transfer under load would leave a queue behind.
+    { workload: { perSecond, ...(clients && { clients }) } },
     delayMs > 0 && { delay: { on: 'all', by: `${delayMs}ms` } },
     diskMs > 0 && { slowDisk: { node: 'all', write: `${diskMs}ms` } },
     { after: `${random.integer(5, 10)}s`, end: 'run' },
@@ -74,11 +78,12 @@ function generateRow(random: Random, kind: string, perSecond: number): Generated
         options: { electionTimeoutMs: { min: 2_000, max: 4_000 } },
         ...(zoneMs > 0 && { zones }),
       },
-      workload: { perSecond, ...(clients && { clients }) },
       steps,
     },
-    name: `${perSecond} per second, ${clients ?? 'implied'} clients, ${JSON.stringify(steps)}${zoneMs > 0 ? `, ${roundTrip} between ${nodes} nodes` : ''}`,
+    name: `${JSON.stringify(steps)}${zoneMs > 0 ? `, ${roundTrip} between ${nodes} nodes` : ''}`,
     latencyMs,
+    // Such clients send in step with a busy disk's batches, so a write waits for a whole earlier sync.
+    busyClientsMs: latencyMs + (isBusy ? 0.5 * syncMs : 0),
     headroom: (clients ?? 256) / needed,
   };
 }
@@ -107,16 +112,19 @@ export async function judgeGeneratedLoad(seed: number): Promise<JudgedRow[]> {
     }),
   );
   const judged: JudgedRow[] = [];
-  for (const [point, { name, latencyMs, headroom }] of rows.entries()) {
+  for (const [point, { name, latencyMs, busyClientsMs, headroom }] of rows.entries()) {
     const trials = [];
     for (let number = 1; number <= TRIALS; number++)
       trials.push(await runSimulatedTrial({ ...experiment, checkRules: false }, { point, number }));
     const row = readRow({}, trials, 'writeLatency');
-    const isClose = (ms: number | null | undefined): boolean => Math.abs((ms ?? NaN) / latencyMs - 1) <= 0.1;
+    const isClose = (ms: number | null | undefined, expectedMs = latencyMs): boolean =>
+      Math.abs((ms ?? NaN) / expectedMs - 1) <= 0.1;
     // The computed latency is itself only accurate to a few percent.
     const marked = headroom > 1.03 ? 'marked, but keeps up' : 'marked';
     // Clients that only just keep up have a real queue, which the computed latency leaves out.
-    const isExplained = headroom < 1.15 && isClose(row.latencyParts?.answerMs);
+    const isExplained = [latencyMs, busyClientsMs].some(
+      (ms) => (headroom * latencyMs) / ms < 1.15 && isClose(row.latencyParts?.answerMs, ms),
+    );
     const value = isClose(row.median) ? 'within 10%' : isExplained ? 'queue shown apart' : 'wrong value';
     const unmarked = headroom < 0.97 ? 'not marked' : value;
     judged.push({
