@@ -26,9 +26,11 @@ export const groupTotals: Twin = {
       groups!.messages,
       messages.sent + groups!.nodeHeartbeats,
     );
+    // An operation that was never sent is in no group's trace.
+    const { unsent: _unsent, ...sent } = operations;
     comparisons.equal(
       'operations, traces',
-      operations,
+      sent,
       sumFields(traced.map((one) => ({ ...one.operations, ...one.losses }))),
     );
 
