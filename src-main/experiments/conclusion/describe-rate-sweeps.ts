@@ -34,9 +34,9 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
     const rows = sweep.rows.toSorted((one, other) => getRate(one) - getRate(other));
     const count = rows.filter((row) => !row.overload && (!row.backlog || isLatencyRising(row))).length;
     const isClear =
-      rows.slice(0, count).every((row) => row.behind > 0 || isLatencyRising(row) || isServed(row)) &&
+      rows.slice(0, count).every((row) => isStrained(row) || isServed(row)) &&
       rows.slice(count).every(({ overload }) => overload !== undefined);
-    const strained = rows.slice(0, count).find((row) => row.behind > 0 || isLatencyRising(row));
+    const strained = rows.slice(0, count).find(isStrained);
     const sustained = rows[(strained ? rows.indexOf(strained) : count) - 1];
     return isClear ? { ...sweep, rows, sustained, strained, overloaded: rows[count] } : [];
   });
@@ -58,6 +58,10 @@ function getRate({ perSecond = 0 }: Row): number {
 function isServed({ median, measured }: Row): boolean {
   const { writes = 0, reads = 0, unanswered = 0 } = measured ?? {};
   return median !== null && median > 0 && unanswered <= MATERIAL_SHARE * (writes + reads);
+}
+
+function isStrained(row: Row): boolean {
+  return row.behind > 0 || isLatencyRising(row);
 }
 
 /** Many clients can keep a rate for a short trial while their operations pile up in the cluster. */
