@@ -136,6 +136,21 @@ it('does not call the lowest rate sustained if it is just above the capacity', a
   );
 });
 
+it('counts the operations that a short outage at the end left unsent', async () => {
+  const { file, text } = await runScenario({
+    cluster,
+    workload: { perSecond: 100, clients: 8 },
+    steps: [{ after: '2s', kill: 'followers' }, end('505ms')],
+  });
+  expect(text).toMatch(/\d+ of \d+ sent operations succeeded\./);
+  const { stdout } = await callCli('run', file, '--engine', 'simulation', '--seed', '1', '--json');
+  const { operations, backlog } = JSON.parse(stdout);
+  expect(backlog).toBeUndefined();
+  // 2.505 s at 100 per second, from a random offset.
+  expect(operations.invoked + operations.unsent).toBeOneOf([250, 251]);
+  expect(operations.unsent).toBeOneOf([42, 43]);
+});
+
 it('gives the slowest write of a stall, which waited for the cluster and not for a client', async () => {
   const { text } = await runScenario({
     cluster,
