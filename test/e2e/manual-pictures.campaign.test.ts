@@ -293,7 +293,7 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await stepUntilHeld(page, 'RequestVote');
     await page
       .getByTestId('held')
-      .getByText(/ would vote for /)
+      .getByText(/^A request for a vote/)
       .first()
       .waitFor({ timeout: WAIT_MS });
     await takeBothThemes(page, 'etcd-stepping');

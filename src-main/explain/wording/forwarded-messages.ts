@@ -6,8 +6,8 @@ import type { MessageDetail } from '../../api/index.ts';
 
 interface ForwardedMessageWording {
   readonly text: string;
-  /** The effect of delivering the message, as a sentence without a full stop. */
-  readonly effect: string;
+  /** What the message carries, as a phrase without a full stop. */
+  readonly contents: string;
 }
 
 /** Returns undefined for any other type of message. */
@@ -20,22 +20,22 @@ export function describeForwardedMessage({
     case 'MsgProp':
       return {
         text: `Only the leader can append to the log, so ${from} forwards a proposed entry, such as a client's write, to ${to}.`,
-        effect: `${to} would receive a write that ${from} forwarded`,
+        contents: `A write that ${from} forwarded`,
       };
     case 'MsgReadIndex':
       return {
         text: `Clients want to read from ${from}, so it asks ${to} for its commit index. ${to} replies once a round of heartbeats confirms that it is still the leader.`,
-        effect: `${to} would be asked for a read index`,
+        contents: 'A request for a read index',
       };
     case 'MsgReadIndexResp':
       return {
         text: `${from} has confirmed that it is the leader, and sends its commit index. ${to} serves its reads once it has applied that entry.`,
-        effect: `${to} would get its read index`,
+        contents: 'A read index',
       };
     case 'Rpc':
       return {
         text: `Traffic from ${from} to ${to} that is not Raft, such as a forwarded client request or its response. The lab applies link faults to it, but does not decode it.`,
-        effect: `${to} would receive a forwarded request or response`,
+        contents: 'A forwarded request or response',
       };
     default:
       return undefined;

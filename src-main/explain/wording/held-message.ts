@@ -1,162 +1,105 @@
 /**
- * Predicts what a message that a fault is holding back would do to its receiver if it were delivered now. The sender
- * may have changed since it sent the message, so a text says only what the message carries.
+ * Says what a held message carries. Only the receiver can decide what to do with it, so no text predicts that. The
+ * sender may have changed since it sent the message, so a text about the sender is in the past tense.
  */
-import { hasBallots, getVocabulary } from '../../api/index.ts';
-import type { MessageDetail, NodeState, ProtocolVocabulary, Term } from '../../api/index.ts';
+import { getVocabulary } from '../../api/index.ts';
+import type { MessageDetail, ProtocolVocabulary } from '../../api/index.ts';
 import { formatCount } from './format.ts';
 import { describeForwardedMessage } from './forwarded-messages.ts';
-import { readBooleanField, readNumberField } from './message-fields.ts';
-import { getMessageEntryRanges, isBareHeartbeatReply, type SameTermEntryRange } from './messages.ts';
+import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
+import { getMessageEntryRanges, isBareHeartbeatReply } from './messages.ts';
 import { formatAcceptedSlots } from './paxos-messages.ts';
 
-export type ReceiverState = Pick<
-  NodeState,
-  'id' | 'term' | 'votedFor' | 'lastIndex' | 'commit' | 'log' | 'snapshot'
->;
-
-/** Describes the effect of delivering a message, as a sentence without a full stop: `n2 would vote for n1`. */
-export function predictDeliveryEffect(
-  message: MessageDetail,
-  to: ReceiverState,
-  protocol = 'raft',
-  bug?: string,
-): string {
+/** Returns a phrase without a full stop, such as `A request to append entry 5, after entry 4 of term 2`. */
+export function describeHeldMessage(message: MessageDetail, protocol = 'raft'): string {
   const words = getVocabulary(protocol);
-  const { from, term, type, body } = message;
-  const node = to.id;
-  const vote = type === 'PreVoteReply' ? 'pre-vote' : 'vote';
-  const isLate = term < to.term;
-  const slots = formatPositions(getMessageEntryRanges(message), words.entry, words.entries);
-  const heartbeatReply = `${node} would get ${from}’s reply to a heartbeat`;
+  const { from, type, body } = message;
+  const count = (field: string): string => formatCount(readNumberField(body, field) ?? 0);
+  const vote = type.startsWith('PreVote') ? 'pre-vote' : 'vote';
+  const entries = formatEntries(message, words);
   switch (type) {
     case 'RequestVote':
-      return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to, bug);
     case 'PreVote':
-      return `${node} would say whether it would vote for ${from}`;
+      return `A request for a ${vote}${describeLastEntry(message)}`;
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      if (isLate) return `${node} would ignore the message, because it is in ${words.named(to.term)}`;
       return readBooleanField(body, 'granted')
-        ? `${node} would get ${from}’s ${vote}`
-        : `${node} would learn that ${from} denied its ${vote}`;
+        ? `${from}’s ${vote}`
+        : `${from} denied its ${vote}${quoteReason(body)}`;
     case 'AppendEntries':
-      return isLate ? describeStaleRejection(to, protocol) : predictAppend(message, to, words, bug);
+      return describeAppend(body, entries);
     case 'AppendEntriesReply':
-      if (isBareHeartbeatReply(body)) return heartbeatReply;
+      if (isBareHeartbeatReply(body)) return 'A reply to a heartbeat';
       return readBooleanField(body, 'success')
-        ? `${node} would learn that ${from}’s log matched up to entry ${formatCount(readNumberField(body, 'matchIndex') ?? 0)}`
-        : `${node} would learn that ${from} rejected the entries, and send earlier ones`;
+        ? `${from} acknowledged the log up to entry ${count('matchIndex')}`
+        : `${from} rejected an AppendEntries${quoteReason(body)}`;
     case 'TimeoutNow':
-      return `${node} would start an election immediately`;
+      return 'A request to start an election immediately';
     case 'Prepare':
-      return isLate ? describeStaleRejection(to, protocol) : `${node} would promise ${words.named(term)}`;
+      return `A request for a promise ${words.isLed ? 'from' : 'for'} slot ${count('from')}`;
     case 'Promise':
-      return `${node} would get ${from}’s promise, which reports ${slots === '' ? 'no accepted value' : `what ${from} had accepted in ${slots}`}`;
+      return `${from}’s promise, with ${entries === '' ? 'no accepted value' : `what it had accepted in ${entries}`}`;
     case 'Reject':
-      return `${node} would learn that ${from} had promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
+      return `A rejection: ${from} had promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
     case 'Accept':
-      return isLate
-        ? describeStaleRejection(to, protocol)
-        : `${node} would accept ${slots} in ${words.named(term)}`;
+      return entries === '' ? 'A proposal without values' : `A proposal for ${entries}`;
     case 'Accepted':
-      return `${node} would learn that ${from} accepted ${formatAcceptedSlots(body)} in ${words.named(term)}`;
+      return `${from} accepted ${formatAcceptedSlots(body)}`;
     case 'Heartbeat':
-      return words.isLed
-        ? describeHeartbeat(message, words)
-        : `${node} would learn which slots ${from} knew to be chosen`;
+      return readNumberField(body, 'chosenTo')
+        ? `A heartbeat: slots up to ${count('chosenTo')} are chosen`
+        : 'A heartbeat';
     case 'HeartbeatReply':
-      return heartbeatReply;
+      return 'A reply to a heartbeat';
     case 'Learn':
-      return `${node} would tell ${from} which values are chosen`;
+      return `A request for the chosen values from slot ${count('from')}`;
     case 'Chosen':
-      return `${node} would learn the chosen ${slots === '' ? 'values' : `values of ${slots}`}`;
+      return entries === '' ? 'No chosen values' : `What was chosen for ${entries}`;
     case 'InstallSnapshot':
-      return `${node} would receive a chunk of ${from}’s snapshot`;
+      return `A chunk of ${from}’s snapshot`;
     case 'InstallSnapshotReply':
-      return `${node} would learn how much of the snapshot ${from} had received`;
+      return `How much of the snapshot ${from} had received`;
     case 'ReadIndex':
-      return `${node} would send ${from} a read index`;
+      return 'A request for a read index';
     case 'ReadIndexReply':
-      return `${node} would get its read index`;
+      return readNumberField(body, 'index') === undefined
+        ? `${from} gave no read index${quoteReason(body)}`
+        : `The read index ${count('index')}`;
     default:
-      return describeForwardedMessage(message)?.effect ?? `${node} would process it`;
+      return describeForwardedMessage(message)?.contents ?? type;
   }
 }
 
-/** Describes the rejection of a message from an older term or ballot. */
-function describeStaleRejection({ id, term }: ReceiverState, protocol: string): string {
-  return `${id} would reject it: it ${hasBallots(protocol) ? 'has promised' : 'is already in'} ${getVocabulary(protocol).named(term)}`;
+function quoteReason(body: object): string {
+  const reason = readStringField(body, 'reason');
+  return reason === undefined ? '' : `: ${reason}`;
 }
 
-function predictVote(
-  { from, term, body }: MessageDetail,
-  to: ReceiverState,
-  bug: string | undefined,
-): string {
-  if (term === to.term && to.votedFor !== null && to.votedFor !== from)
-    return `${to.id} would deny its vote: it has already voted for ${to.votedFor}`;
-  const own = { term: lastTerm(to), index: to.lastIndex };
-  const others = {
-    term: readNumberField(body, 'lastLogTerm') ?? 0,
-    index: readNumberField(body, 'lastLogIndex') ?? 0,
-  };
-  const isByLength = bug === 'longest-log-wins';
-  const isBehind = isByLength || others.term === own.term ? others.index < own.index : others.term < own.term;
-  if (!isBehind) return `${to.id} would vote for ${from}`;
-  const sent =
-    others.index === 0 ? 'was empty' : `ended at entry ${formatCount(others.index)} of term ${others.term}`;
-  return `${to.id} would deny its vote: ${from}’s log ${sent} when it asked, and ${to.id}’s is ${isByLength ? 'longer' : 'more up to date'}`;
+function describeLastEntry({ from, body }: MessageDetail): string {
+  const index = readNumberField(body, 'lastLogIndex');
+  if (index === undefined) return '';
+  if (index === 0) return `: ${from}’s log was empty`;
+  return `: ${from}’s log ended at ${formatEntry(index, readNumberField(body, 'lastLogTerm'))}`;
 }
 
-function predictAppend(
-  message: MessageDetail,
-  to: ReceiverState,
-  words: ProtocolVocabulary,
-  bug: string | undefined,
-): string {
-  const { body } = message;
-  const before = readNumberField(body, 'prevLogIndex') ?? 0;
-  if (before > to.lastIndex)
-    return `${to.id} would reject it: it is missing entry ${formatCount(to.lastIndex + 1)}`;
-  const beforeTerm = bug === 'no-log-check' ? undefined : readNumberField(body, 'prevLogTerm');
-  if (beforeTerm !== undefined && differs({ first: before, last: before, term: beforeTerm }, to))
-    return `${to.id} would reject it: its entry ${formatCount(before)} is not of term ${beforeTerm}`;
-  const runs = getMessageEntryRanges(message);
-  if (runs.length > 0) {
-    const what = formatPositions(runs, 'entry', 'entries');
-    if (runs.some((run) => differs(run, to)))
-      return `${to.id} would replace its conflicting entries with ${what}`;
-    const last = runs.at(-1)?.last ?? 0;
-    return last <= to.lastIndex ? `${to.id} already has ${what}` : `${to.id} would append ${what}`;
-  }
-  // The heartbeats of some systems name no previous entry.
-  const commit = Math.min(readNumberField(body, 'leaderCommit') ?? 0, before || to.lastIndex);
-  if (commit > to.commit)
-    return `${to.id} would learn that entries up to ${formatCount(commit)} are committed`;
-  return describeHeartbeat(message, words);
+function describeAppend(body: object, entries: string): string {
+  const commit = readNumberField(body, 'leaderCommit');
+  if (entries === '') return commit ? `A heartbeat with commit index ${formatCount(commit)}` : 'A heartbeat';
+  const previous = readNumberField(body, 'prevLogIndex');
+  const place = previous ? `, after ${formatEntry(previous, readNumberField(body, 'prevLogTerm'))}` : '';
+  return `A request to append ${entries}${place}`;
 }
 
-function describeHeartbeat({ from, to, term }: MessageDetail, words: ProtocolVocabulary): string {
-  return `${to} would follow ${from} as the leader of ${words.named(term)}`;
+function formatEntry(index: number, term: number | undefined): string {
+  return `entry ${formatCount(index)}${term === undefined ? '' : ` of term ${term}`}`;
 }
 
-/** True if the receiver's log has an entry with a different term at any index in the given range. */
-function differs({ first, last, term }: SameTermEntryRange, { log }: ReceiverState): boolean {
-  return log.some((held) => held.first <= last && held.last >= first && held.term !== term);
-}
-
-function lastTerm({ log, snapshot }: ReceiverState): Term {
-  return log.at(-1)?.term ?? snapshot?.term ?? 0;
-}
-
-/**
- * Formats a range of log positions: `entry 5`, `entries 5 to 7`. Returns an empty string if there are none.
- */
-function formatPositions(runs: readonly SameTermEntryRange[], one: string, several: string): string {
-  const [first, last] = [runs[0]?.first, runs.at(-1)?.last];
+/** Returns `entry 5` or `slots 5 to 7`, or an empty string if the message has no entries. */
+function formatEntries(message: MessageDetail, { entry, entries }: ProtocolVocabulary): string {
+  const ranges = getMessageEntryRanges(message);
+  const [first, last] = [ranges[0]?.first, ranges.at(-1)?.last];
   if (first === undefined || last === undefined) return '';
   return first === last
-    ? `${one} ${formatCount(first)}`
-    : `${several} ${formatCount(first)} to ${formatCount(last)}`;
+    ? `${entry} ${formatCount(first)}`
+    : `${entries} ${formatCount(first)} to ${formatCount(last)}`;
 }

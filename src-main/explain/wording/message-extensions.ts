@@ -155,7 +155,7 @@ function explainPreVoteReply({ from, to, term, body }: MessageDetail): MessageEx
   if (readBooleanField(body, 'granted')) {
     return {
       title: 'What it means',
-      text: `${from} would vote for ${to} in term ${term}. Once it has pre-votes from a majority, ${to} enters that term and requests real votes. A pre-vote is not binding.`,
+      text: `${from} would vote for ${to} in term ${term}. Once it has pre-votes from a quorum, ${to} enters that term and requests real votes. A pre-vote is not binding.`,
       sections: [],
       dissertation: ['9.6'],
     };

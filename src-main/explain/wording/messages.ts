@@ -189,7 +189,7 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     if (event.kind === 'vote' && event.candidate === from && event.term === term) {
       return {
         title: 'Why it was granted',
-        text: `${to} had not voted for another node in term ${term}, and it judged the candidate's log to be at least as up to date as its own (${event.reason}). ${event.via === undefined ? `${to} wrote the vote to disk` : `Raft requires ${to} to write the vote to disk`} before replying.`,
+        text: `${to} gave ${from} its vote in term ${term}: ${event.reason}. ${event.via === undefined ? `${to} wrote the vote to disk` : `Raft requires ${to} to write the vote to disk`} before replying.`,
         sections: ['5.2', '5.4.1'],
       };
     }
@@ -210,7 +210,7 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     return {
       title: granted ? 'Why it was granted' : 'Why it was denied',
       text: granted
-        ? `${to} had already voted for ${from} in term ${term}, and repeats that vote.`
+        ? `${to} granted its vote to ${from} in term ${term}. It recorded no new vote for this request, as when it repeats an earlier one.`
         : `${to} denied its vote${reason ? `: ${reason}` : ''}.`,
       sections: ['5.2', '5.4.1'],
     };
@@ -226,7 +226,7 @@ function explainVoteReply({ from, to, term, body }: MessageDetail): MessageExpla
   if (readBooleanField(body, 'granted')) {
     return {
       title: 'What it means',
-      text: `${from} gives ${to} its only vote in term ${term}. With votes from a majority, ${to} becomes leader for that term.`,
+      text: `${from} gives ${to} its vote in term ${term}. With votes from a quorum, ${to} becomes leader for that term.`,
       sections: ['5.2'],
     };
   }
@@ -272,7 +272,7 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
   const what = entries === 1 ? `entry ${first}` : `entries ${first} to ${first + entries - 1}`;
   return {
     title: 'What it says',
-    text: `${from} asks ${to} to append ${what} ${where}. ${to} does so only if its log matches the leader's up to that point. All entries up to ${commit} are committed.`,
+    text: `${from} asks ${to} to append ${what} ${where}. All entries up to ${commit} are committed.`,
     sections: ['5.3'],
   };
 }
@@ -288,7 +288,7 @@ function explainAppendReply({ from, to, body }: MessageDetail): MessageExplanati
     const match = readNumberField(body, 'matchIndex') ?? 0;
     return {
       title: 'What it means',
-      text: `${from} confirms that its log matches ${to}'s up to entry ${match}, and that those entries are on disk. An entry from the leader's current term is committed once a majority has stored it.`,
+      text: `${from} reports that its log matches ${to}'s up to entry ${match}, and that those entries are on disk. ${to} counts these reports to decide what is committed.`,
       sections: ['5.3', '5.4.2'],
     };
   }

@@ -146,7 +146,7 @@ function explainContent(
     }
     case 'Accept':
       return says(
-        `${from} proposes values to ${to} in ${ballot}. ${to} accepts them unless it has promised a higher ballot. They are chosen once a quorum has them on disk. ${chosen}.`,
+        `${from} proposes values to ${to} in ${ballot}. They are chosen once a quorum has them on disk. ${chosen}.`,
         '2.2',
         '3',
       );

@@ -8,16 +8,13 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
-import { predictDeliveryEffect } from '../../../src-main/explain/wording/held-message.ts';
+import { describeHeldMessage } from '../../../src-main/explain/wording/held-message.ts';
 import { useFaultsStore } from './faults-store.ts';
 import type { HeldMessageRow } from './held-rows.ts';
 import type { MessageReleaseAction } from './held-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
 
-/**
- * Lists the held messages, oldest first, with the effect that delivering each one would have. The
- * user can deliver, drop or duplicate them in any order.
- */
+/** Lists the held messages, oldest first, with what each carries. The user can deliver, drop or duplicate any of them. */
 const held = useHeldMessagesStore();
 const run = useRunStore();
 const control = useClusterControlStore();
@@ -63,15 +60,9 @@ function waited({ messages: [message] }: HeldMessageRow): string {
   const ns = displayed.atNs - (message?.sinceNs ?? Infinity);
   return ns < 1e8 || faults.frozen ? '' : ` · held for ${formatDuration(ns)}`;
 }
-/**
- * Describes how the receiver would react if the message were delivered now. Until the message's contents have
- * loaded, returns only its type.
- */
-function effectOf({ messages: [message], detail }: HeldMessageRow): string {
-  const to = displayed.nodes.find(({ id }) => id === message?.to);
-  if (detail === undefined || to === undefined) return message?.type ?? '';
-  const { bug }: { bug?: string } = run.info?.options ?? {};
-  return predictDeliveryEffect(detail, to, run.protocol, bug);
+/** Until the message's contents have loaded, returns only its type. */
+function describeContents({ messages: [message], detail }: HeldMessageRow): string {
+  return detail === undefined ? (message?.type ?? '') : describeHeldMessage(detail, run.protocol);
 }
 function kindOf({ messages, isFolded }: HeldMessageRow): string {
   const [message] = messages;
@@ -134,10 +125,10 @@ function toggle(link: string): void {
             <button
               type="button"
               class="cursor-pointer text-left wrap-anywhere hover:underline"
-              title="What the message will do when it is delivered. Click to see its contents."
+              title="Click to see all fields of the message"
               @click="selection.select('message', row.messages[0]?.id ?? '')"
             >
-              {{ effectOf(row) }}
+              {{ describeContents(row) }}
             </button>
             <span class="text-small text-t2">{{ kindOf(row) }}{{ waited(row) }}</span>
             <span v-if="at === 0 && ready" class="badge" title="Step delivers this message next">next</span>

@@ -1,7 +1,6 @@
 /** Injects each message fault from the window, by mouse or keyboard, and checks its effect. */
 import type { Locator } from 'playwright';
 import { expect, it } from 'vitest';
-import { predictDeliveryEffect } from '../../../src-main/explain/wording/held-message.ts';
 import type { MessageRow } from '../../../src-main/trace/model/queries/rows.ts';
 import { itInCampaign } from '../../support/full-size.ts';
 import type { FaultWindow } from '../harness/fault-window.ts';
@@ -165,13 +164,10 @@ inCluster('message faults', (whole) => {
       rows.map((row) => (row as HTMLElement).dataset['held'] ?? ''),
     );
     const [first = '', second = '', third = '', fourth = ''] = ids;
-    // The effect follows the receiver's state, which changes: without heartbeats, it soon starts an election.
-    const message = await window.query('message', { id: first });
-    await window.until('the first message shows what its delivery would do', async () => {
-      const receiver = (await window.state()).nodes.find(({ id }) => id === a);
-      const effect = held.first().getByText(predictDeliveryEffect(message, receiver), { exact: true });
-      return (await effect.isVisible()) || undefined;
-    });
+    await held
+      .getByRole('button', { name: /^A heartbeat/ })
+      .first()
+      .waitFor();
     const act = (id: string, word: string) =>
       page
         .locator(`[data-held="${id}"]`)

@@ -32,7 +32,7 @@ describe('the explanation of a message', () => {
     });
     const why = explainMessage(requestVote(), [vote]);
     expect(why.title).toBe('Why it was granted');
-    expect(why.text).toContain('at least as up to date as its own (log 1353@3 not behind 1352@3)');
+    expect(why.text).toContain('in term 5: log 1353@3 not behind 1352@3.');
     expect(why.sections).toEqual(['5.2', '5.4.1']);
   });
 
