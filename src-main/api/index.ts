@@ -68,17 +68,12 @@ export { countHeldMessages } from '../trace/model/state/held-messages.ts';
 export type * from '../trace/model/queries/lifecycles.ts';
 export type * from '../trace/model/events.ts';
 export { EVENT_KINDS, parseEventId } from '../trace/model/events.ts';
-export * from '../consensus/members.ts';
+export { isJointConfiguration, isMember, isVoter, listMembers, listVoters } from '../consensus/members.ts';
 export * from '../trace/model/state/members.ts';
 export * from '../trace/model/state/message-sampler.ts';
 export { createInitialClusterState } from '../trace/model/state/reducer.ts';
 export { readElectionTimer, type ElectionTimerReading } from '../trace/model/state/election-timer.ts';
-export {
-  MAJORITY_QUORUMS,
-  resolveQuorumSize,
-  readQuorums,
-  formsQuorum,
-} from '../trace/model/elections/quorums.ts';
+export * from '../trace/model/quorums.ts';
 export * from '../text/amounts.ts';
 export * from '../text/words.ts';
 export * from '../trace/model/fates/write-fate.ts';

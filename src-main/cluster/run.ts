@@ -42,7 +42,6 @@ import { RecorderSupervisor } from './recorder-supervisor.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
 import { RunFollower } from './run-follower.ts';
 import { MessageStepModeController } from './step-mode.ts';
-import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
 import { explainFullDisk, type FullDiskError } from '../runtime/full-disk.ts';
 import { readAwakeNs, watchForSleep } from '../runtime/sleep/awake-clock.ts';
@@ -50,6 +49,7 @@ import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import { removeSpools } from '../trace/spool/remove-spools.ts';
 import { NODE_DISK_FOLDERS, RUN_FOLDERS } from '../trace/run-files.ts';
 import { saveProgramFileList } from './program-file-list.ts';
+import { readQuorums } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {
   /** Called with the state of the trace, if `watch` has requested it. */

@@ -221,7 +221,7 @@ export class ClusterOperator {
     this.#assertSupported('force-new-cluster');
     assertRunning(this.#cluster.node(survivor), 'form a new cluster');
     const deadline = this.#deadline(order);
-    if (hasRunningQuorum(await this.#currentNodes(deadline), (id) => this.#isUp(id)))
+    if (hasRunningQuorum(await this.#currentNodes(deadline), this.#cluster.options, (id) => this.#isUp(id)))
       throw new RequestRejectedError(
         'quorum-running',
         'A quorum of the voters is still running. Change the membership instead, or stop the nodes that you want to give up.',

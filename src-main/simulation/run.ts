@@ -16,6 +16,7 @@ import { RestartCheck } from './engine/restart-check.ts';
 import { Simulation } from './engine/simulation.ts';
 import { SnapshotCheck } from './engine/snapshot-check.ts';
 import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
+import { readQuorums } from '../trace/model/quorums.ts';
 
 export interface ScheduleRunResult {
   /** A hash over the content of all events, in order. */
@@ -53,7 +54,8 @@ class Run {
     this.#keep = keep;
     this.#endsNs = schedule.untilNs;
     const { protocol, options } = schedule;
-    this.#checks = createInvariantChecker({ facts: { protocol, ...options } });
+    const facts = { protocol, clientSessions: options.clientSessions, quorums: readQuorums(options) };
+    this.#checks = createInvariantChecker({ facts });
     const take = (payload: EventPayload, head: EventHeader): void => this.#take(payload, head);
     this.#simulation = new Simulation(schedule, take, (node, error, at) => {
       const text = `${node}: ${getErrorMessage(error)}`;

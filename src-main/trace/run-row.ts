@@ -1,8 +1,8 @@
 /** Reads fields from the `run` row of a trace. */
-import { readQuorums, type QuorumSizes } from './model/elections/quorums.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import { PROTOCOL_IDS } from './model/protocols/protocols.ts';
+import { readQuorums, type Quorums } from './model/quorums.ts';
 
 /**
  * True if the run used client sessions. They are on by default, so a trace that does not say counts as having
@@ -24,7 +24,7 @@ export function readRunProtocol(database: SqliteDatabase): string {
 }
 
 /** Returns the run's quorum sizes. Falls back to majority quorums if the run's options cannot be read. */
-export function readRunQuorums(database: SqliteDatabase): QuorumSizes {
+export function readRunQuorums(database: SqliteDatabase): Quorums {
   return readQuorums(readRunOptions(database));
 }
 

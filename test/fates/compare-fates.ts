@@ -6,7 +6,6 @@ import { planScenarioRun } from '../../src-main/scenarios/planning/plan-scenario
 import { runScenario } from '../../src-main/scenarios/run-scenario.ts';
 import { withSimulatedTrace } from '../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
-import { readQuorums, resolveQuorumSize } from '../../src-main/trace/model/elections/quorums.ts';
 import { FATES, LISTED_FATES_MAX, type WriteFate } from '../../src-main/trace/model/fates/write-fate.ts';
 import type { TraceQueryFunction } from '../../src-main/trace/model/queries/query-function.ts';
 import { withTraceQueries } from '../../src-main/trace/reader/open.ts';
@@ -14,6 +13,7 @@ import { RUN_FOLDERS } from '../../src-main/trace/run-files.ts';
 import { Random } from '../twins/random.ts';
 import type { FateRun } from './generate-writes.ts';
 import { LogOracle } from './log-oracle.ts';
+import { getQuorumSize, readQuorums } from '../../src-main/trace/model/quorums.ts';
 
 export interface FateComparison {
   /** The true fate of each write at each time that was compared. */
@@ -33,7 +33,7 @@ function plan({ protocol, text, seed }: FateRun) {
 export async function compareWithOracle(run: FateRun): Promise<FateComparison> {
   const planned = plan(run);
   const oracle = new LogOracle(
-    resolveQuorumSize(planned.header.nodes.length, readQuorums(planned.options).accept),
+    getQuorumSize(planned.header.nodes.length, readQuorums(planned.options).commit),
   );
   const stopWatching = oracle.watch(run.protocol);
   const ids: string[] = [];

@@ -15,12 +15,11 @@ import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { ChosenLog } from './chosen-log.ts';
 import { CommittedLog } from './committed-log.ts';
-import { readProtocolSettings } from '../trace/run-options.ts';
-import { usedClientSessions, readProtocol, readRunOptions } from '../../trace/run-row.ts';
+import { usedClientSessions, readProtocol, readRunOptions, readRunQuorums } from '../../trace/run-row.ts';
 import { hasBallots, getVocabulary } from '../../trace/model/protocols/protocols.ts';
-import { formsQuorum } from '../../trace/model/elections/quorums.ts';
 import { readDisk, type AuditedDisk } from './disk.ts';
 import type { DiskAuditResult } from './audit-messages.ts';
+import { formsQuorum } from '../../trace/model/quorums.ts';
 
 interface AcknowledgedWrite {
   id: OperationId;
@@ -63,7 +62,7 @@ export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): Dis
     for (const [atNs, disks] of removed)
       for (const [node, flaw] of compareDisks(disks, atNs).flaws) flaws.set(node, flaw);
     const configuration = lastConfiguration(trace, forcedAt.at(-1) ?? 0);
-    const quorum = readProtocolSettings(trace).quorums?.accept ?? 0;
+    const quorum = readRunQuorums(trace).commit;
     const lost: DiskAuditResult['lost'] = [];
     let acknowledgedWrites = 0;
     // A forced new cluster may have discarded the acknowledged entry of a retry, but kept its first attempt.

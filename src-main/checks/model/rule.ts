@@ -1,5 +1,4 @@
 /** The interface that every rule implements, and the shared state that rules can read. */
-import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 import type { EventHeader, Nanoseconds } from '../../trace/model/events.ts';
@@ -13,6 +12,7 @@ import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import type { ValueVersionTracker } from './value-versions.ts';
 import type { RuleId } from './rule-book.ts';
 import type { RuleHandlers } from './rule-handlers.ts';
+import type { Quorums } from '../../trace/model/quorums.ts';
 
 export type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
@@ -22,8 +22,8 @@ export interface ProtocolSettings {
   readonly protocol?: ProtocolId;
   /** True if the state machine deduplicates retried operations. If false, `exactly-once` is not checked. */
   readonly clientSessions: boolean;
-  /** The quorum sizes, for Paxos only. The default is a majority of the voters for each phase. */
-  readonly quorums?: QuorumSizes;
+  /** The default is majorities. */
+  readonly quorums?: Quorums;
   /** What the trace records. The default is full coverage. */
   readonly coverage?: Coverage;
 }

@@ -5,7 +5,6 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { SimulatedRunChecker } from '../../checks/live/simulated-run-checker.ts';
-import { readQuorums } from '../../trace/model/elections/quorums.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { measureGroupClients, summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
@@ -36,6 +35,7 @@ import {
   type TrialKey,
   type TrialResult,
 } from './trial.ts';
+import { readQuorums } from '../../trace/model/quorums.ts';
 
 /**
  * Runs a simulated trial without keeping a trace. Throws if the trial's grid point (parameter combination)

@@ -1,5 +1,5 @@
 /** Says who votes for a candidate in a run with given logs, and why. */
-import { listVoters, resolveQuorumSize } from '../../api/index.ts';
+import { getQuorumSize, listVoters, MAJORITY } from '../../api/index.ts';
 import type { ClusterState, NodeId, NodeState, RefusedVote, TrialElection } from '../../api/index.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
@@ -29,7 +29,7 @@ export function describeGivenLogsState({ givenLogs, nodes, faults }: ClusterStat
 export function describeResult(election: TrialElection, nodes: readonly NodeState[], isOver = false): string {
   const { candidate, term, isPreVote, isWon, granted, refused, usesGivenLogs } = election;
   const voters = listElectionVoters(election, nodes).length;
-  const needed = resolveQuorumSize(voters, 0);
+  const needed = getQuorumSize(voters, MAJORITY);
   const absent = listSilentVoters(election, nodes).filter((voter) => !isRunning(voter, nodes));
   const round = isPreVote ? `the PreVote for term ${term}` : `the election of term ${term}`;
   const verdict = isWon

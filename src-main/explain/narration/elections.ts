@@ -148,7 +148,7 @@ function isSplit(
     outgoing: [],
   };
   const canWin = (candidate: NodeId): boolean =>
-    formsQuorum(voters, readQuorums(info.options).prepare, (node) =>
+    formsQuorum(voters, readQuorums(info.options).elect, (node) =>
       votes.every((vote) => vote.voter !== node || vote.candidate === candidate),
     );
   return candidates.length > 1 && !candidates.some(canWin);

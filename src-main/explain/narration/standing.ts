@@ -17,7 +17,7 @@ export function canReachQuorum(leader: NodeState, { nodes, faults }: ClusterStat
     faults: faults.filter(({ type }) => type !== 'hold'),
     configuration: leader.configuration?.configuration,
     nodes: nodes.map(({ id }) => id),
-    quorum: readQuorums(info.options).accept,
+    quorum: readQuorums(info.options).commit,
   });
 }
 

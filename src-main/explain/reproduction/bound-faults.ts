@@ -1,6 +1,5 @@
 /** Bounds the starts and ends that the logs do not show, by the quorum and the outage that they do show. */
-import { formatDuration, selectClaims, type Nanoseconds } from '../../api/index.ts';
-import { majoritySize } from '../../consensus/members.ts';
+import { formatDuration, getQuorumSize, MAJORITY, selectClaims, type Nanoseconds } from '../../api/index.ts';
 import type { ModelInputs } from '../../formats/model/reproduction.ts';
 import type { IncidentContext, PlannedFault } from './cause-faults.ts';
 import type { Estimate, Notes } from './cluster-settings.ts';
@@ -74,7 +73,8 @@ export function measureFaults(
       );
     });
   const [shortest, likeliest, longest] = [list('min'), list('value'), list('max')];
-  const mayCostQuorum = size - new Set(planned.map(({ server }) => server)).size < majoritySize(size);
+  const mayCostQuorum =
+    size - new Set(planned.map(({ server }) => server)).size < getQuorumSize(size, MAJORITY);
   return planned.flatMap(({ type, server }, at) => {
     if (type === 'transfer') return [];
     const [min, value, max] = [shortest[at] ?? 0, likeliest[at] ?? null, longest[at] ?? null];
@@ -121,7 +121,7 @@ function listNeededForQuorum(
   const active = planned.filter(
     ({ type, toNs }) => type !== 'slow-disk' && (toNs === null || toNs > (incident.toNs ?? Infinity)),
   );
-  const missing = new Set(active.map(({ server }) => server)).size - (size - majoritySize(size));
+  const missing = new Set(active.map(({ server }) => server)).size - (size - getQuorumSize(size, MAJORITY));
   const elected = selectClaims(incident.claims, 'leader-elected').at(-1)?.node;
   return active
     .filter(({ toNs, isSeenByPeers }) => toNs === null || isSeenByPeers)

@@ -1,7 +1,6 @@
 /** Turns a diagnosed incident into a scenario. */
-import { hasServerClocks, readLoggingSystems } from '../../api/index.ts';
+import { getQuorumSize, hasServerClocks, MAJORITY, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, NodeId, TraceQueryFunction } from '../../api/index.ts';
-import { majoritySize } from '../../consensus/members.ts';
 import type {
   ModelEvidence,
   ModelInput,
@@ -205,7 +204,7 @@ function findSizeObstacle(
     faulty.includes(lostLeader) ||
     isDeposed ||
     !onlyHalts ||
-    size - faulty.length < majoritySize(size)
+    size - faulty.length < getQuorumSize(size, MAJORITY)
     ? undefined
     : `The logs show an outage only of ${formatList(faulty)}, which cannot cost ${size} nodes their quorum. Add the logs of the other nodes.`;
 }

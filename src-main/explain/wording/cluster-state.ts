@@ -1,25 +1,25 @@
 /** Describes the state of a whole cluster at one time. */
 import {
+  countQuorum,
   findRunningLeader,
+  formatQuorumCount,
   formsQuorum,
   getVocabulary,
   hasServerClocks,
   isOpaqueCluster,
   isUserProgram,
-  listVoters,
+  listVoterSets,
   readQuorums,
-  resolveQuorumSize,
 } from '../../api/index.ts';
-import type { ActiveFault, NodeState, TraceInfo } from '../../api/index.ts';
+import type { ActiveFault, NodeState, QuorumRule, TraceInfo } from '../../api/index.ts';
 import { pluralize } from './format.ts';
-import { getClusterConfiguration } from './membership.ts';
+import { getClusterVoters } from './membership.ts';
 
 /** Formats the size of a quorum: `3`, or `2 and 2` for a joint configuration. */
-export function formatQuorumSize(nodes: readonly NodeState[], quorum: number): string {
-  const configuration = getClusterConfiguration(nodes)?.configuration;
-  if (!configuration) return String(resolveQuorumSize(nodes.length, quorum));
-  const halves = [configuration.outgoing, configuration.voters].filter((half) => half.length > 0);
-  return halves.map((half) => resolveQuorumSize(half.length, quorum)).join(' and ');
+export function formatQuorumSize(nodes: readonly NodeState[], quorum: QuorumRule): string {
+  return listVoterSets(getClusterVoters(nodes), quorum)
+    .map(({ needed }) => needed)
+    .join(' and ');
 }
 
 type Cluster = { readonly nodes: readonly NodeState[]; readonly faults: readonly ActiveFault[] };
@@ -47,10 +47,10 @@ export function describeClusterState(cluster: Cluster, info: ClusterInfo): strin
   const quorums = readQuorums(options);
   const count = describeRunningVoters(nodes, info);
   if (!words.isLed)
-    return `${count}. Any node may propose, and a value is chosen once ${formatQuorumSize(nodes, quorums.accept)} accept it.`;
+    return `${count}. Any node may propose, and a value is chosen once ${formatQuorumSize(nodes, quorums.commit)} accept it.`;
   return (
     leads ??
-    `There is no leader. ${count}, and electing one takes ${formatQuorumSize(nodes, quorums.prepare)} ${words.votes}.`
+    `There is no leader. ${count}, and electing one takes ${formatQuorumSize(nodes, quorums.elect)} ${words.votes}.`
   );
 }
 
@@ -60,7 +60,7 @@ export function describeMissingQuorum(cluster: Cluster, info: ClusterInfo): stri
   const { protocol, coverage, options } = info;
   if (hasServerClocks(coverage) || isOpaqueCluster(coverage)) return null;
   if (isQuorumRunning(nodes, info) || describeStartOrEnd(cluster, info) !== null) return null;
-  const quorum = formatQuorumSize(nodes, readQuorums(options).accept);
+  const quorum = formatQuorumSize(nodes, readQuorums(options).commit);
   return `Only ${describeRunningVoters(nodes, info)}. A quorum needs ${quorum}, so nothing can be ${getVocabulary(protocol, coverage).committed}.`;
 }
 
@@ -84,19 +84,16 @@ function selectRunning(nodes: readonly NodeState[]): Set<string> {
 
 function isQuorumRunning(nodes: readonly NodeState[], { options }: ClusterInfo): boolean {
   const running = selectRunning(nodes);
-  const { accept } = readQuorums(options);
-  const configuration = getClusterConfiguration(nodes)?.configuration;
-  return configuration
-    ? formsQuorum(configuration, accept, (id) => running.has(id))
-    : running.size >= resolveQuorumSize(nodes.length, accept);
+  return formsQuorum(getClusterVoters(nodes), readQuorums(options).commit, (id) => running.has(id));
 }
 
 /** Returns a clause such as `2 of 3 voters are running`. */
-function describeRunningVoters(nodes: readonly NodeState[], { protocol, coverage }: ClusterInfo): string {
-  const words = getVocabulary(protocol, coverage);
+function describeRunningVoters(
+  nodes: readonly NodeState[],
+  { protocol, coverage, options }: ClusterInfo,
+): string {
   const running = selectRunning(nodes);
-  const configuration = getClusterConfiguration(nodes)?.configuration;
-  const voters = configuration ? listVoters(configuration) : nodes.map(({ id }) => id);
-  const up = voters.filter((id) => running.has(id)).length;
-  return `${up} of ${pluralize(voters.length, words.voter, words.voters)} ${up === 1 ? 'is' : 'are'} running`;
+  const count = countQuorum(getClusterVoters(nodes), readQuorums(options).commit, (id) => running.has(id));
+  const isOne = count.sets.length === 1 && count.sets[0]?.counted.length === 1;
+  return `${formatQuorumCount(count, getVocabulary(protocol, coverage).voters)} ${isOne ? 'is' : 'are'} running`;
 }

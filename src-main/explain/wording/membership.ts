@@ -1,10 +1,11 @@
 import type {
   ActiveConfiguration,
+  MembershipStatus,
   NodeState,
   ProtocolVocabulary,
-  MembershipStatus,
+  Voters,
 } from '../../api/index.ts';
-import { RAFT_VOCABULARY, getMembershipStatus } from '../../api/index.ts';
+import { getMembershipStatus, getVoters, RAFT_VOCABULARY } from '../../api/index.ts';
 import { formatCount } from './format.ts';
 
 /**
@@ -68,4 +69,12 @@ export function describeConfigurationOrigin(
   const entry = index === 0 ? 'the start of the cluster' : `${words.entry} ${formatCount(index)}`;
   if (index === 0 || committed === null) return entry;
   return committed ? `${entry}, ${words.committed}` : `${entry}, not ${words.committed} yet`;
+}
+
+/** Returns the voters of the cluster's configuration, or all nodes if none was recorded. */
+export function getClusterVoters(nodes: readonly NodeState[]): Voters {
+  return getVoters(
+    getClusterConfiguration(nodes)?.configuration,
+    nodes.map(({ id }) => id),
+  );
 }

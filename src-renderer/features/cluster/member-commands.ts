@@ -3,6 +3,7 @@ import type { NodeId, NodeState } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
+import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getClusterConfiguration, isNonMember } from '../../../src-main/explain/wording/membership.ts';
 import { createSelectedNodeCommand } from './selected-node-command.ts';
@@ -16,6 +17,7 @@ const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1
 export function createMembershipCommands(): CommandDefinition[] {
   const cluster = useClusterState();
   const control = useClusterControlStore();
+  const run = useRunStore();
   const selection = useSelectionStore();
 
   const configuration = () => getClusterConfiguration(cluster.nodes);
@@ -90,7 +92,9 @@ export function createMembershipCommands(): CommandDefinition[] {
       (node) => {
         if (node.status !== 'running') return `${node.id} is not running.`;
         const isUp = (id: NodeId): boolean => cluster.node(id)?.status === 'running';
-        return hasRunningQuorum(cluster.nodes, isUp) ? 'a quorum of the voters is still running.' : null;
+        return hasRunningQuorum(cluster.nodes, run.info?.options ?? {}, isUp)
+          ? 'a quorum of the voters is still running.'
+          : null;
       },
       ({ id: node }) => control.execute({ kind: 'force-new-cluster', node }),
     ),

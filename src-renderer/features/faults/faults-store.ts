@@ -5,7 +5,6 @@ import {
   listAllLinks,
   findFaultCatalogueEntry,
   findFaultConflict,
-  listVoters,
   readQuorums,
 } from '../../../src-main/api/index.ts';
 import type {
@@ -22,7 +21,7 @@ import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { isClusterFrozen } from '../../../src-main/explain/wording/faults.ts';
-import { getClusterConfiguration } from '../../../src-main/explain/wording/membership.ts';
+import { getClusterVoters } from '../../../src-main/explain/wording/membership.ts';
 import { toInjectedFault } from './draft.ts';
 import type { PartitionPlan, DropTarget, NodeGroups, PartitionedCluster } from './partitions.ts';
 import {
@@ -61,14 +60,10 @@ export const useFaultsStore = defineStore('faults', () => {
     cluster.nodes.filter(({ status }) => status !== 'absent').map(({ id }) => id),
   );
   const down = computed<NodeId[]>(() => cluster.nodes.filter(isNodeDown).map(({ id }) => id));
-  const voters = computed<readonly NodeId[]>(() => {
-    const inForce = getClusterConfiguration(cluster.nodes);
-    return inForce ? listVoters(inForce.configuration) : nodes.value;
-  });
 
   const partitioned = computed<PartitionedCluster>(() => ({
     nodes: nodes.value,
-    voters: voters.value,
+    voters: getClusterVoters(cluster.nodes),
     down: down.value,
     leader: cluster.leader?.id,
     quorums: readQuorums(run.info?.options ?? {}),
@@ -204,7 +199,6 @@ export const useFaultsStore = defineStore('faults', () => {
     acting,
     nodes,
     down,
-    voters,
     partitioned,
     dialogOpen,
     dialogType,

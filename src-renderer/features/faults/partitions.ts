@@ -2,13 +2,20 @@
 import {
   describeLinkCount,
   formatIsolation,
-  listLinksCutByBridgePartition,
-  listLinksBetweenGroups,
-  listLinksCutByMajorityRing,
+  formsQuorum,
   listLinksBetween,
-  resolveQuorumSize,
+  listLinksBetweenGroups,
+  listLinksCutByBridgePartition,
+  listLinksCutByMajorityRing,
 } from '../../../src-main/api/index.ts';
-import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
+import type {
+  ActiveFault,
+  LinkName,
+  NodeId,
+  QuorumRule,
+  Quorums,
+  Voters,
+} from '../../../src-main/api/index.ts';
 
 export type NodeGroups = readonly (readonly NodeId[])[];
 
@@ -183,11 +190,10 @@ export function isSingleGroup(groups: NodeGroups): boolean {
 /** The state of the cluster that decides what a partition does to it. */
 export interface PartitionedCluster {
   readonly nodes: readonly NodeId[];
-  readonly voters: readonly NodeId[];
+  readonly voters: Voters;
   readonly down: readonly NodeId[];
   readonly leader: NodeId | undefined;
-  /** The number of voters that an election (`prepare`) and a commit (`accept`) need. 0 means a majority. */
-  readonly quorums: { readonly prepare: number; readonly accept: number };
+  readonly quorums: Quorums;
 }
 
 /** Describes the effect of a partition: how many links it blocks and which side keeps a quorum. */
@@ -200,12 +206,12 @@ export function describePartition(cut: PartitionPlan, cluster: PartitionedCluste
 }
 
 function describeSides(sides: NodeGroups, { voters, down, leader, quorums }: PartitionedCluster): string {
-  const reaches = (side: readonly NodeId[], quorum: number): boolean =>
-    side.filter((node) => voters.includes(node)).length >= resolveQuorumSize(voters.length, quorum);
+  const reaches = (side: readonly NodeId[], quorum: QuorumRule): boolean =>
+    formsQuorum(voters, quorum, (node) => side.includes(node));
   const committing = sides
     .map((side) => side.filter((node) => !down.includes(node)))
-    .filter((side) => reaches(side, quorums.accept));
-  const able = committing.find((side) => reaches(side, quorums.prepare));
+    .filter((side) => reaches(side, quorums.commit));
+  const able = committing.find((side) => reaches(side, quorums.elect));
   if (able) return `${able.join(', ')} ${able.length === 1 ? 'keeps' : 'keep'} a quorum`;
   // With flexible quorums, a commit can need fewer nodes than an election.
   return leader !== undefined && committing.some((side) => side.includes(leader))

@@ -1,7 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { ActiveFault, Coverage, LinkName, NodeId, NodeState } from '../../../src-main/api/index.ts';
-import { canCommit, readQuorums, blocksLink } from '../../../src-main/api/index.ts';
+import type {
+  ActiveFault,
+  Coverage,
+  LinkName,
+  NodeId,
+  NodeState,
+  QuorumRule,
+} from '../../../src-main/api/index.ts';
+import { blocksLink, canCommit, readQuorums } from '../../../src-main/api/index.ts';
 import { getClusterConfiguration, isNonMember } from '../../../src-main/explain/wording/membership.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -21,7 +28,7 @@ export function findBlockedLinks(faults: readonly ActiveFault[]): Set<LinkName> 
 export function findLeadersWithoutQuorum(
   nodes: readonly Pick<NodeState, 'id' | 'role' | 'status' | 'term' | 'configuration'>[],
   faults: readonly ActiveFault[],
-  quorum: number,
+  quorum: QuorumRule,
 ): Set<NodeId> {
   const running = nodes.filter(({ status }) => status === 'running');
   const termIfRunning = (node: NodeId): number | undefined => running.find(({ id }) => id === node)?.term;
@@ -57,7 +64,7 @@ export function findCutOffLeaders(
 ): Set<NodeId> {
   // The faults of an unaligned history may not have been active at the displayed time.
   const active = coverage.alignment === undefined ? faults : [];
-  return findLeadersWithoutQuorum(nodes, active, readQuorums(options).accept);
+  return findLeadersWithoutQuorum(nodes, active, readQuorums(options).commit);
 }
 
 /** The sides of the current partition, and the leaders that can no longer commit, at the displayed time. */

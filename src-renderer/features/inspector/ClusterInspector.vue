@@ -24,7 +24,7 @@ const exercises = useExercisesStore();
 const quorums = computed(() => (run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS));
 const running = computed(() => displayed.nodes.filter(({ status }) => status === 'running').length);
 const inForce = computed(() => getClusterConfiguration(displayed.nodes));
-const quorum = computed(() => formatQuorumSize(displayed.nodes, quorums.value.accept));
+const quorum = computed(() => formatQuorumSize(displayed.nodes, quorums.value.commit));
 const sentence = computed(() => {
   if (run.info === null || displayed.nodes.length === 0) return '';
   return run.isOpaque && run.system

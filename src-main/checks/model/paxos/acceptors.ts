@@ -4,7 +4,6 @@
  * receives it.
  */
 import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
-import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
@@ -12,6 +11,7 @@ import { nameEntry } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
 import type { Version } from '../value-versions.ts';
+import { getQuorumSize, MAJORITY_QUORUMS } from '../../../trace/model/quorums.ts';
 
 /** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
 interface Run {
@@ -141,11 +141,11 @@ export class AcceptorTracker {
   };
 
   /** The quorum sizes of the two phases, or undefined until the membership is known. */
-  get needed(): QuorumSizes | undefined {
+  get needed(): { readonly prepare: number; readonly accept: number } | undefined {
+    const { elect, commit } = this.#watch.facts.quorums ?? MAJORITY_QUORUMS;
     for (const { configuration } of this.#watch.cluster.nodes) {
       const voters = configuration?.voters.length ?? 0;
-      if (voters > 0)
-        return resolveQuorumSizes(voters, this.#watch.facts.quorums ?? { prepare: 0, accept: 0 });
+      if (voters > 0) return { prepare: getQuorumSize(voters, elect), accept: getQuorumSize(voters, commit) };
     }
     return undefined;
   }

@@ -1,4 +1,3 @@
-import { majoritySize } from '../../../consensus/members.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { TrackedNodeState } from '../known-nodes.ts';
@@ -8,6 +7,7 @@ import { UNKNOWN_TERM } from '../log-runs.ts';
 import { formatAside, nameEntryAt } from '../name-entry.ts';
 import { requireKnownNode } from '../rule.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
+import { getQuorumSize, MAJORITY_QUORUMS } from '../../../trace/model/quorums.ts';
 
 /** A leader's commit that is checked once all events with the same timestamp have been processed. */
 interface Commit {
@@ -64,7 +64,7 @@ export class CommittedIsDurableRule implements InvariantRule {
   #judge(commit: Commit, half: Half): void {
     this.checked++;
     const voters = commit.configuration[half];
-    const needed = majoritySize(voters.length);
+    const needed = getQuorumSize(voters.length, (this.#watch.facts.quorums ?? MAJORITY_QUORUMS).commit);
     let synced = 0;
     let unknown: NodeId | undefined;
     for (const voter of voters) {
@@ -76,10 +76,10 @@ export class CommittedIsDurableRule implements InvariantRule {
     }
     if (unknown !== undefined)
       this.#watch.markUnknown(this.id, `the contents of ${unknown}’s disk are unknown`);
-    else this.#report(commit, half, synced);
+    else this.#report(commit, half, synced, needed);
   }
 
-  #report(commit: Commit, half: Half, synced: number): void {
+  #report(commit: Commit, half: Half, synced: number, needed: number): void {
     const { leader, leaderTerm, index, term, configuration, at } = commit;
     const voters = configuration[half];
     const joint = configuration.outgoing.length > 0;
@@ -87,7 +87,7 @@ export class CommittedIsDurableRule implements InvariantRule {
       ? `voters in the ${half === 'outgoing' ? 'outgoing' : 'incoming'} configuration`
       : 'voters';
     const value = formatAside(nameEntryAt(this.#watch, index, term));
-    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term}${value} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majoritySize(voters.length)}`;
+    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term}${value} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${needed}`;
     const without = voters.map((voter) => {
       const node = this.#watch.cluster.find(voter);
       return node === undefined || hasSynced(node, commit) ? undefined : node.syncedBy;

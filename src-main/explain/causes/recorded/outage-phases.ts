@@ -9,12 +9,12 @@ import type {
   NodeId,
   TraceEvent,
   TraceQueryFunction,
+  Voters,
 } from '../../../api/index.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
 import type { DiagnosedRun } from '../log-evidence.ts';
-import type { Voters } from '../../../trace/model/faults/quorum-model.ts';
 import { WINDOW_NS } from '../time-windows.ts';
 
 /** One stall, or the part of a leaderless period from the loss of one leader to that of the next. */

@@ -13,7 +13,7 @@ import { ElectionTracker } from './election-tracker.ts';
 import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTimeTracker } from './leaderless.ts';
 import { LeaderlessPeriods, type LastElectionState } from './leaderless-periods.ts';
 import { LOGGED_LEADERLESS_EVENT_KINDS, LoggedLeaderlessTracker } from './logged-leaderless.ts';
-import { readQuorums } from './quorums.ts';
+import { readQuorums } from '../quorums.ts';
 
 /** The kinds of events that the availability tracker processes. */
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -87,8 +87,8 @@ export class AvailabilityTracker {
     const quorums = readQuorums(options);
     this.#coverage = coverage;
     this.#heartbeatNs = readHeartbeatNs(options);
-    this.#leaderless = new LeaderlessTimeTracker(quorums.accept, this.#heartbeatNs);
-    this.#elections = new ElectionTracker(elections, quorums, coverage, this.#heartbeatNs);
+    this.#leaderless = new LeaderlessTimeTracker(quorums.commit, this.#heartbeatNs);
+    this.#elections = new ElectionTracker(elections, quorums.elect, coverage, this.#heartbeatNs);
     this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
     this.#waits = new WriteWaitTracker(this.#leaderless, options);
     this.#outages = new OutageTracker(this.#waits, outages, beforeNs);

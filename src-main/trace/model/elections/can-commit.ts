@@ -2,22 +2,22 @@
  * Defines when a leader is able to commit entries. Trace analysis, experiments and the UI all use this
  * definition.
  */
-import type { Configuration, NodeId, Term } from '../../../consensus/replica.ts';
+import type { NodeId, Term } from '../../../consensus/replica.ts';
 import { formatLinkName } from '../faults/links.ts';
 import { blocksLink, type AnyFault } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
-import { formsQuorum } from './quorums.ts';
+import { formsQuorum, getVoters, type QuorumRule, type Voters } from '../quorums.ts';
 
 interface CommitAbilityInputs {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
   readonly faults: readonly (AnyFault & { readonly targets: readonly string[] })[];
   /** The leader's own configuration, if it is known. */
-  readonly configuration: Pick<Configuration, 'voters' | 'outgoing'> | null | undefined;
+  readonly configuration: Voters | null | undefined;
   /** The nodes that count as voters if the configuration is unknown. */
   readonly nodes: readonly NodeId[];
-  /** How many voters, including the leader, must store an entry; 0 means a majority. */
-  readonly quorum: number;
+  /** The quorum that commits an entry. */
+  readonly quorum: QuorumRule;
 }
 
 const [ENTRIES, REPLIES] = ROUND_TRIPS.entry;
@@ -37,6 +37,6 @@ export function canCommit(leader: NodeId, conditions: CommitAbilityInputs): bool
     ((conditions.termIfRunning(node) ?? Infinity) <= term &&
       !isStopped(formatLinkName(leader, node), ENTRIES) &&
       !isStopped(formatLinkName(node, leader), REPLIES));
-  if (configuration && configuration.voters.length > 0) return formsQuorum(configuration, quorum, reaches);
-  return nodes.length === 0 || formsQuorum({ voters: nodes, outgoing: [] }, quorum, reaches);
+  const voters = getVoters(configuration, nodes);
+  return voters.voters.length === 0 || formsQuorum(voters, quorum, reaches);
 }

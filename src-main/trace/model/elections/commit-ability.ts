@@ -7,7 +7,7 @@ import { canCommit } from './can-commit.ts';
 import type { EventKind, TraceEvent } from '../events.ts';
 import { getFaultEffect } from '../faults/effects.ts';
 import { LinkCuts } from './link-cuts.ts';
-import { formsQuorum } from './quorums.ts';
+import { formsQuorum, getVoters, type QuorumRule, type Voters } from '../quorums.ts';
 
 /** The kinds of events that can change which leader can commit. All of them are infrequent. */
 export const COMMIT_ABILITY_EVENT_KINDS = [
@@ -28,7 +28,7 @@ export const COMMIT_ABILITY_EVENT_KINDS = [
 
 /** The voters of a leader, and those of them that are down or paused. */
 export interface QuorumMembers {
-  readonly voters: Pick<Configuration, 'voters' | 'outgoing'>;
+  readonly voters: Voters;
   readonly absent: readonly NodeId[];
 }
 
@@ -58,15 +58,10 @@ export class CommitAbilityTracker {
    */
   #termWon: Term = 0;
   #leader: NodeId | null = null;
-  readonly #quorum: number;
+  readonly #quorum: QuorumRule;
 
-  /**
-   * Creates a tracker for a run that has no leader yet.
-   *
-   * @param quorum How many voters, including the leader, must store an entry to commit it. 0 means a
-   *   majority.
-   */
-  constructor(quorum = 0) {
+  /** @param quorum The quorum that commits an entry. */
+  constructor(quorum: QuorumRule) {
     this.#quorum = quorum;
   }
 
@@ -113,9 +108,8 @@ export class CommitAbilityTracker {
     return { voters, absent };
   }
 
-  #getVoters(leader: NodeId = ''): Pick<Configuration, 'voters' | 'outgoing'> {
-    const own = this.#members.get(leader)?.configuration;
-    return own?.voters.length ? own : { voters: this.#nodes, outgoing: [] };
+  #getVoters(leader: NodeId = ''): Voters {
+    return getVoters(this.#members.get(leader)?.configuration, this.#nodes);
   }
 
   feed(event: TraceEvent): void {

@@ -9,7 +9,7 @@ import type { EventHeader, EventId, Nanoseconds, TraceEvent } from '../events.ts
 import type { ElectionRow } from '../queries/rows.ts';
 import { STEADY_STATE_EVENT_KINDS } from './leaderless.ts';
 import type { LoggedLeaderlessTracker } from './logged-leaderless.ts';
-import { formsQuorum, resolveQuorumSize, type QuorumSizes } from './quorums.ts';
+import { formsQuorum, getQuorumSize, type QuorumRule } from '../quorums.ts';
 
 interface Candidacy {
   node: NodeId;
@@ -98,7 +98,7 @@ export class ElectionTracker {
   #candidacies: Candidacy[] = [];
   #preCandidacies: PreCandidacy[] = [];
   readonly #leaderships: Leadership[] = [];
-  readonly #quorums: QuorumSizes;
+  readonly #quorum: QuorumRule;
   readonly #coverage: Coverage;
   readonly #votes = new Map<string, NodeId[]>();
   /** Finalized elections, which are not recomputed. */
@@ -124,17 +124,18 @@ export class ElectionTracker {
 
   /**
    * @param stored The elections that were already computed.
+   * @param quorum The quorum that elects a leader.
    * @param heartbeatNs A waiting write counts as a new leader's work only if it reaches the leader within this time.
    */
   constructor(
     stored: readonly ElectionRow[],
-    quorums: QuorumSizes,
+    quorum: QuorumRule,
     coverage: Coverage,
     heartbeatNs: Nanoseconds,
   ) {
     this.#heartbeatNs = heartbeatNs;
     this.#finalized = new Map(stored.map((row) => [row.term, row]));
-    this.#quorums = quorums;
+    this.#quorum = quorum;
     this.#coverage = coverage;
   }
 
@@ -226,12 +227,11 @@ export class ElectionTracker {
 
   #isQuorumUp(): boolean {
     const configuration = this.#configuration;
-    const { prepare } = this.#quorums;
-    if (configuration === null) return this.#started.size >= resolveQuorumSize(this.#nodeCount, prepare);
+    if (configuration === null) return this.#started.size >= getQuorumSize(this.#nodeCount, this.#quorum);
     // If the configuration lists no voters, assume that a quorum is up.
     return (
       configuration.voters.length === 0 ||
-      formsQuorum(configuration, prepare, (node) => this.#started.has(node))
+      formsQuorum(configuration, this.#quorum, (node) => this.#started.has(node))
     );
   }
 

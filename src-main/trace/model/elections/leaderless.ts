@@ -11,6 +11,7 @@ import { PendingEntryTracker } from '../state/pending-entries.ts';
 import type { LeaderlessPeriodRow } from '../queries/rows.ts';
 import { getFaultEffect } from '../faults/effects.ts';
 import { QuorumContactTracker } from './quorum-contacts.ts';
+import type { QuorumRule } from '../quorums.ts';
 
 /** The kinds of events that occur in steady state: client operations, messages, appends and commits. */
 export const STEADY_STATE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -88,10 +89,10 @@ export class LeaderlessTimeTracker {
   /**
    * Creates a tracker for a run that has no leader yet.
    *
-   * @param quorum How many voters must store an entry to commit it. 0 means a majority.
+   * @param quorum The quorum that commits an entry.
    * @param heartbeatNs The heartbeat interval, which tells a stalled leader from one with an entry in flight.
    */
-  constructor(quorum: number, heartbeatNs: Nanoseconds) {
+  constructor(quorum: QuorumRule, heartbeatNs: Nanoseconds) {
     this.#heartbeatNs = heartbeatNs;
     this.#entries = new PendingEntryTracker(heartbeatNs);
     this.#ability = new CommitAbilityTracker(quorum);

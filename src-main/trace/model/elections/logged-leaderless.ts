@@ -12,6 +12,7 @@ import { canCommit } from './can-commit.ts';
 import type { LeaderlessPeriodWithoutElection } from './leaderless.ts';
 import { LinkCuts } from './link-cuts.ts';
 import { MemberHistories } from './member-histories.ts';
+import { MAJORITY } from '../quorums.ts';
 
 /** The kinds of events that matter for leaderless time only if they come from server logs. */
 export const LOGGED_LEADERLESS_EVENT_KINDS: readonly EventKind[] = ['leader', 'vote', 'complaint'];
@@ -286,7 +287,7 @@ export class LoggedLeaderlessTracker {
         faults: this.#cuts.active,
         configuration: this.#configurations.get(of.leader),
         nodes: this.#nodes,
-        quorum: 0,
+        quorum: MAJORITY,
       })
     );
   }

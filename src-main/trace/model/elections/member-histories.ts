@@ -2,9 +2,9 @@
  * Keeps what server logs prove about each member, and finds from that how long no unseen leader can have
  * worked. This module does no I/O.
  */
-import { majoritySize } from '../../../consensus/members.ts';
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { MemberLog, Nanoseconds } from '../events.ts';
+import { getQuorumSize, MAJORITY } from '../quorums.ts';
 
 /**
  * `electing`: the member is a candidate or a pre-candidate. `idle`: it runs, and may follow a leader without
@@ -71,7 +71,10 @@ export class MemberHistories {
     const mayFollowNs = this.#nodes
       .map((node) => (node === unlogged ? fromNs : this.#findFreeNs(node, lost, fromNs)))
       .sort((a, b) => a - b);
-    return Math.max(Math.min(...mayLeadNs), mayFollowNs[majoritySize(this.#nodes.length) - 1] ?? fromNs);
+    return Math.max(
+      Math.min(...mayLeadNs),
+      mayFollowNs[getQuorumSize(this.#nodes.length, MAJORITY) - 1] ?? fromNs,
+    );
   }
 
   /** Returns the first time, from `fromNs` on, at which the member may have followed a successor of `lost`. */

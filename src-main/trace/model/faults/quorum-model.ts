@@ -1,11 +1,11 @@
 /** Estimates how long a cluster needs for a commit or an election under a set of faults. */
-import type { Configuration, NodeId } from '../../../consensus/replica.ts';
-import { formsQuorum, readQuorums } from '../elections/quorums.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
 import { ROUND_TRIPS, type RoundTrip } from '../protocols/round-trips.ts';
 import type { DelayedPart } from './effect-table.ts';
 import { affectsMessages, type FaultEffect } from './effects.ts';
 import { formatLinkName } from './links.ts';
+import { formsQuorum, readQuorums, type Quorums, type Voters } from '../quorums.ts';
 
 /** What a fault delays, and by how much. */
 export interface Delay extends Pick<FaultEffect, 'messages'> {
@@ -16,7 +16,6 @@ export interface Delay extends Pick<FaultEffect, 'messages'> {
   readonly worstNs: Nanoseconds;
 }
 
-export type Voters = Pick<Configuration, 'voters' | 'outgoing'>;
 /** Which of the two estimates of a delay is used. */
 export type Estimate = 'usualNs' | 'worstNs';
 /** Returns the total that some delays add up to. */
@@ -24,7 +23,7 @@ export type DelayFunction = (delays: readonly Delay[], estimate: Estimate) => Na
 
 /** One round trip from a node to a quorum, with everything that can delay it. */
 interface Round {
-  readonly quorum: 'prepare' | 'accept';
+  readonly quorum: keyof Quorums;
   readonly messages: RoundTrip;
   readonly ownParts: readonly DelayedPart[];
   readonly peerParts: readonly DelayedPart[];
@@ -34,7 +33,7 @@ interface Round {
 
 const [HEARTBEATS] = ROUND_TRIPS.contact;
 const REPLICATION: Round = {
-  quorum: 'accept',
+  quorum: 'commit',
   messages: ROUND_TRIPS.entry,
   ownParts: ['process', 'disk'],
   peerParts: ['process', 'disk', 'restore'],
@@ -47,7 +46,7 @@ const HEARTBEAT: Round = {
   ownParts: ['process', 'disk', 'late-timers', 'early-timers'],
 };
 const ELECTION: Round = {
-  quorum: 'prepare',
+  quorum: 'elect',
   messages: ROUND_TRIPS.election,
   ownParts: ['process', 'disk', 'late-timers'],
   peerParts: ['process', 'disk'],
@@ -154,7 +153,7 @@ export class QuorumModel {
 
   #roundTrip({ quorum, messages, ownParts, peerParts, syncs }: Round, node: NodeId): DelayFunction {
     const [requests, replies] = messages;
-    const size = readQuorums(this.#options)[quorum];
+    const rule = readQuorums(this.#options)[quorum];
     const syncCount = this.#countSyncs(syncs);
     return (delays, estimate) => {
       if (this.#absent.includes(node)) return Infinity;
@@ -167,7 +166,7 @@ export class QuorumModel {
       const byPeer = new Map(this.members.map((peer) => [peer, peer === node ? 0 : getPeerNs(peer)]));
       const quorumNs = [...byPeer.values()]
         .sort((a, b) => a - b)
-        .find((ns) => formsQuorum(this.#voters, size, (peer) => (byPeer.get(peer) ?? Infinity) <= ns));
+        .find((ns) => formsQuorum(this.#voters, rule, (peer) => (byPeer.get(peer) ?? Infinity) <= ns));
       return sum(delays, estimate, isOnNode(node, ownParts), syncCount) + (quorumNs ?? 0);
     };
   }

@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
 import { STEADY_STATE_EVENT_KINDS, type LeaderlessTimeTracker } from '../elections/leaderless.ts';
 import { CONTACT_WITHIN_HEARTBEATS } from '../elections/quorum-contacts.ts';
-import { areBasicPaxosOptions, arePaxosOptions } from '../elections/quorums.ts';
+import { areBasicPaxosOptions, arePaxosOptions } from '../protocols/option-shapes.ts';
 import type { EventOf, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';

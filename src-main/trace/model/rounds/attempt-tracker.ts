@@ -2,7 +2,6 @@
 import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import { hasServerClocks, type Coverage } from '../coverage/coverage.ts';
-import { resolveQuorumSize } from '../elections/quorums.ts';
 import { formatEventId } from '../events.ts';
 import type { EventId, EventOf, MessageId, Nanoseconds, TraceEvent } from '../events.ts';
 import { blocksLink, isMessageHoldingFault } from '../faults/effects.ts';
@@ -12,6 +11,7 @@ import type { MessageDetail } from '../queries/rows.ts';
 import { reduceClusterState } from '../state/reducer.ts';
 import type { ClusterState, NodeState } from '../state/state.ts';
 import type { Candidacy, Vote } from './election-rounds.ts';
+import { getVoters, listVoterSets, type QuorumRule } from '../quorums.ts';
 
 const REQUESTS: readonly string[] = ROUND_TRIPS.election[0];
 const REPLIES: readonly string[] = [...ROUND_TRIPS.election[1], 'Reject'];
@@ -61,8 +61,8 @@ export interface Attempt extends Pick<Candidacy, 'node' | 'startedNs' | 'quorums
 
 export interface AttemptSource {
   readonly coverage: Coverage;
-  /** The number of votes that a candidate needs; 0 means a majority. */
-  readonly quorum: number;
+  /** The quorum that elects a leader. */
+  readonly quorum: QuorumRule;
   findMessage(id: MessageId): MessageDetail | null;
   findEvent(id: EventId): TraceEvent | undefined;
 }
@@ -187,8 +187,10 @@ export class AttemptTracker {
       this.#end(previous, atNs, hasPassed ? 'won' : 'timed-out');
       previous.abandonedNs ??= atNs;
     }
-    const { voters = [], outgoing = [] } = this.#findNode(node)?.configuration?.configuration ?? {};
-    const sets = [voters.length > 0 ? voters : this.#state.nodes.map(({ id }) => id), outgoing];
+    const voters = getVoters(
+      this.#findNode(node)?.configuration?.configuration,
+      this.#state.nodes.map(({ id }) => id),
+    );
     const attempt: Attempt = {
       node,
       term,
@@ -196,15 +198,13 @@ export class AttemptTracker {
       startedNs: atNs,
       settledNs: atNs,
       ...(trigger && { trigger }),
-      quorums: sets
-        .filter((set) => set.length > 0)
-        .map((set) => ({ voters: set, needed: resolveQuorumSize(set.length, this.#source.quorum) })),
+      quorums: listVoterSets(voters, this.#source.quorum),
       exchanges: new Map(),
       hasRole: false,
       hasSent: false,
       wasPaused: false,
     };
-    for (const voter of sets.flat())
+    for (const voter of [...voters.voters, ...voters.outgoing])
       attempt.exchanges.set(voter, {
         attempt,
         voter,

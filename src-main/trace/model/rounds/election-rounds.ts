@@ -4,6 +4,7 @@ import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../events.ts';
 import type { ElectionRow, FaultRow } from '../queries/rows.ts';
 import type { TimeInterval } from '../time-intervals.ts';
+import type { VoterSet } from '../quorums.ts';
 
 export type VoteStatus =
   /** The vote reached the candidate during its candidacy. No other status counts towards a quorum. */
@@ -89,7 +90,7 @@ export interface Candidacy {
   readonly trigger?: 'timeout' | 'transfer' | 'operator';
   readonly outcome: RoundOutcome;
   /** The sets of voters in which the candidate needs a quorum: one or, in a joint configuration, the new and the old. */
-  readonly quorums: readonly { readonly voters: readonly NodeId[]; readonly needed: number }[];
+  readonly quorums: readonly VoterSet[];
   readonly votes: readonly Vote[];
   /** For a winner, the steps of the last vote that it counted. */
   readonly lastVote?: {

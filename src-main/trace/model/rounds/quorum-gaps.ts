@@ -1,17 +1,17 @@
 /** Finds the times in which too few voters were running for any election. This module does no I/O. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { canCommit } from '../elections/can-commit.ts';
-import { formsQuorum } from '../elections/quorums.ts';
 import type { ClusterState } from '../state/state.ts';
 import type { TimeInterval } from '../time-intervals.ts';
 import type { QuorumGap } from './election-rounds.ts';
+import { formsQuorum, type QuorumRule } from '../quorums.ts';
 
 export class QuorumGapTracker {
-  readonly #quorum: number;
+  readonly #quorum: QuorumRule;
   readonly #gaps: { fromNs: number; toNs: number; nodes: string[] }[] = [];
 
-  /** @param quorum The number of votes that a candidate needs; 0 means a majority. */
-  constructor(quorum: number) {
+  /** @param quorum The quorum that elects a leader. */
+  constructor(quorum: QuorumRule) {
     this.#quorum = quorum;
   }
 
@@ -33,9 +33,9 @@ export class QuorumGapTracker {
   /**
    * Replaces `observe` once a leader is elected.
    *
-   * @param quorum The number of voters that must store an entry; 0 means a majority.
+   * @param quorum The quorum that commits an entry.
    */
-  observeLeader({ nodes, faults, atNs }: ClusterState, leader: NodeId, quorum: number): void {
+  observeLeader({ nodes, faults, atNs }: ClusterState, leader: NodeId, quorum: QuorumRule): void {
     const running = nodes.filter(({ status }) => status === 'running').map(({ id }) => id);
     const cluster = {
       termIfRunning: (node: NodeId) => (running.includes(node) ? 0 : undefined),

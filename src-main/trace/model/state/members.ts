@@ -1,7 +1,8 @@
 /** Describes cluster membership. */
-import { isMember, isQuorum, isVoter } from '../../../consensus/members.ts';
+import { isMember, isVoter } from '../../../consensus/members.ts';
 import type { Configuration, LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { NodeState } from './state.ts';
+import { formsBothQuorums, readQuorums } from '../quorums.ts';
 
 /**
  * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters
@@ -22,13 +23,17 @@ export function getMembershipStatus(
 }
 
 /** True if a running voter has a quorum of running nodes in its active configuration. Links do not matter. */
-export function hasRunningQuorum(nodes: readonly NodeState[], isUp: (node: NodeId) => boolean): boolean {
+export function hasRunningQuorum(
+  nodes: readonly NodeState[],
+  options: object,
+  isUp: (node: NodeId) => boolean,
+): boolean {
   return nodes.some(
     ({ id, configuration: active }) =>
       isUp(id) &&
       active !== null &&
       isVoter(active.configuration, id) &&
-      isQuorum(active.configuration, isUp),
+      formsBothQuorums(active.configuration, readQuorums(options), isUp),
   );
 }
 

@@ -2,7 +2,6 @@
 import { hasServerClocks } from '../../model/coverage/coverage.ts';
 import { findOpenPeriod } from '../../model/elections/find-failover.ts';
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
-import { readQuorums } from '../../model/elections/quorums.ts';
 import { isNode, type EventKind, type Nanoseconds, type TraceEvent } from '../../model/events.ts';
 import { delaysWrites } from '../../model/faults/effects.ts';
 import { ROUND_TRIPS } from '../../model/protocols/round-trips.ts';
@@ -31,6 +30,7 @@ import { queryMessage } from './timeline/messages.ts';
 import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-slots.ts';
 import { queryEvent } from './events/events.ts';
 import { QuorumGapTracker } from '../../model/rounds/quorum-gaps.ts';
+import { readQuorums } from '../../model/quorums.ts';
 
 /** The limits on the events that are read for one election, and on the candidacies that are listed. */
 const EVENTS_MAX = 200_000;
@@ -162,7 +162,7 @@ function readRounds(
   const wasAsleep = state.nodes.some(
     ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
   );
-  const { prepare: quorum, accept } = readQuorums(readRunOptions(trace.database));
+  const { elect: quorum, commit } = readQuorums(readRunOptions(trace.database));
   const gaps = new QuorumGapTracker(quorum);
   gaps.observe(state);
   const tracker = new AttemptTracker(state, {
@@ -199,10 +199,10 @@ function readRounds(
     .map(({ type, targets, parameters }) => ({ type, targets, parameters }));
   const committedNs = untilNs + (isWon ? Math.round((election.firstCommitMs ?? 0) * 1e6) : 0);
   if (isWon && committedNs > toNs) {
-    gaps.observeLeader(state, election.leader, accept);
+    gaps.observeLeader(state, election.leader, commit);
     for (const event of readEvents(trace, STATE_KINDS, toNs + 1, committedNs + 1)) {
       reduceClusterState(state, event);
-      gaps.observeLeader(state, election.leader, accept);
+      gaps.observeLeader(state, election.leader, commit);
     }
   }
   return {

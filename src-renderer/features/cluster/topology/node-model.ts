@@ -1,11 +1,11 @@
 /** Computes what the picture of each node shows. The window, its table and exported images share the result. */
 import {
+  findRunningLeader,
+  getQuorumSize,
+  isNodeDown,
+  measureColumns,
   readElectionTimer,
   readQuorums,
-  resolveQuorumSize,
-  isNodeDown,
-  findRunningLeader,
-  measureColumns,
   withoutErasedLog,
 } from '../../../../src-main/api/index.ts';
 import type {
@@ -248,7 +248,7 @@ function countVotes(
   // A joint configuration needs two majorities, which a single count cannot express.
   const isJoint = (known?.outgoing?.length ?? 0) > 0;
   if (!isCandidate || node.status !== 'running' || coverage.votes !== 'full' || isJoint) return null;
-  const quorum = resolveQuorumSize(known?.voters.length || nodeCount, readQuorums(options).prepare);
+  const quorum = getQuorumSize(known?.voters.length || nodeCount, readQuorums(options).elect);
   const count = node.votes.length;
   const text = `${pluralize(count, node.role === 'candidate' ? words.vote : 'pre-vote')}, needs ${quorum}`;
   return { count, quorum, text };

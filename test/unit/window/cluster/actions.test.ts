@@ -26,6 +26,7 @@ import { useRunStore } from '../../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../../src-renderer/stores/selection.ts';
 import { describeCommandResult } from '../../../../src-renderer/wording/command-results.ts';
 import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from '../fake-lab.ts';
+import { getVoters, MAJORITY_QUORUMS, readQuorums } from '../../../../src-main/trace/model/quorums.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const fault = (type: string, targets: string[]): ActiveFault =>
@@ -189,7 +190,7 @@ describe('the proposed partition', () => {
 
   it('does not count nodes that are down towards a quorum', () => {
     const cut = createPartitionFromGroups(proposePartition(FIVE, 'n4', []), FIVE);
-    const cluster = { nodes: FIVE, voters: FIVE, down: ['n5'], quorums: { prepare: 0, accept: 0 } };
+    const cluster = { nodes: FIVE, voters: getVoters(null, FIVE), down: ['n5'], quorums: MAJORITY_QUORUMS };
     expect(describePartition(cut, cluster)).toContain('no side has a quorum');
   });
 
@@ -198,7 +199,13 @@ describe('the proposed partition', () => {
     [{ prepare: 2, accept: 4 }, 'no side has a quorum'],
   ])('is judged by the flexible quorums %j', (quorums, outcome) => {
     const cut = createPartitionFromGroups(proposePartition(FIVE, 'n4', []), FIVE);
-    const cluster = { nodes: FIVE, voters: FIVE, down: [], leader: 'n4', quorums };
+    const cluster = {
+      nodes: FIVE,
+      voters: getVoters(null, FIVE),
+      down: [],
+      leader: 'n4',
+      quorums: readQuorums({ quorums }),
+    };
     expect(describePartition(cut, cluster)).toContain(outcome);
   });
 });

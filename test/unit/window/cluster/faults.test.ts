@@ -19,6 +19,7 @@ import {
 } from '../../../../src-main/explain/wording/faults.ts';
 import { node } from '../fake-lab.ts';
 import { listFacts, reporting } from '../../../support/facts.ts';
+import { getVoters, MAJORITY_QUORUMS } from '../../../../src-main/trace/model/quorums.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -61,7 +62,7 @@ describe('a partition', () => {
     ]);
   });
   it('previews which nodes will keep a quorum', () => {
-    const cluster = { nodes: FIVE, voters: FIVE, down: [], quorums: { prepare: 0, accept: 0 } };
+    const cluster = { nodes: FIVE, voters: getVoters(null, FIVE), down: [], quorums: MAJORITY_QUORUMS };
     const say = (links: string[]): string => describePartition({ links, shape: '' }, cluster);
     expect(listFacts(say(createPartitionFromPreset('halves', FIVE, 'n4').links))).toEqual([
       '6',

@@ -18,6 +18,7 @@ import { listLeaderlessDurationsMs } from '../../../../src-main/explain/charts/d
 import { findLeadersWithoutQuorum } from '../../../../src-renderer/features/faults/sides-store.ts';
 import { sized } from '../../../support/full-size.ts';
 import { expectSqlToAgree } from '../../trace/elections/independent-sql.ts';
+import { MAJORITY } from '../../../../src-main/trace/model/quorums.ts';
 
 const FAULTS = [
   'kill: $old',
@@ -117,7 +118,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
       expect(listLeaderlessDurationsMs([period], Infinity)[0]).toBeCloseTo(lengthsMs[at]!, 6);
       const able = (atNs: number) => {
         const { nodes, faults } = trace.query('stateAt', { atNs });
-        const cutOff = findLeadersWithoutQuorum(nodes, faults, 0);
+        const cutOff = findLeadersWithoutQuorum(nodes, faults, MAJORITY);
         return nodes.filter(
           ({ id, role, status }) => role === 'leader' && status === 'running' && !cutOff.has(id),
         );

@@ -5,7 +5,7 @@ import { createSSRApp } from 'vue';
 import type { Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
 import type { Configuration, ActiveConfiguration, MessageDetail } from '../../../../src-main/api/index.ts';
-import { isQuorum } from '../../../../src-main/api/index.ts';
+import { formsQuorum, MAJORITY } from '../../../../src-main/api/index.ts';
 import { parseCall } from '../../../../src-main/api/schemas.ts';
 import {
   getCommandAvailability,
@@ -116,7 +116,7 @@ describe('the cluster configuration', () => {
   });
 
   it('requires majorities of both the old and the new voters while joint', () => {
-    const with_ = (...there: string[]): boolean => isQuorum(JOINT, (id) => there.includes(id));
+    const with_ = (...there: string[]): boolean => formsQuorum(JOINT, MAJORITY, (id) => there.includes(id));
     expect(with_('n2', 'n3')).toBe(true);
     expect(with_('n1', 'n2', 'n5')).toBe(false);
     expect(with_('n1', 'n2', 'n4')).toBe(true);

@@ -14,6 +14,7 @@ import {
   findLeadersWithoutQuorum,
   findBlockedLinks,
 } from '../../../../src-renderer/features/faults/sides-store.ts';
+import { readQuorums } from '../../../../src-main/trace/model/quorums.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const running = FIVE.map(
@@ -29,8 +30,8 @@ const running = FIVE.map(
 const isCutOff = (
   faults: ActiveFault[],
   nodes: Parameters<typeof findLeadersWithoutQuorum>[0] = running,
-  quorum = 0,
-) => findLeadersWithoutQuorum(nodes, faults, quorum).has('n1');
+  accept = 0,
+) => findLeadersWithoutQuorum(nodes, faults, readQuorums({ quorums: { accept } }).commit).has('n1');
 
 function fault(type: string, targets: string[], parameters: object = {}): ActiveFault {
   return { id: 'f1', type, targets, parameters, sinceNs: 0 } as unknown as ActiveFault;

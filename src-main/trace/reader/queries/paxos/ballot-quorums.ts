@@ -1,13 +1,14 @@
 /** Determines the voters of a Paxos run and the quorum size for each phase of a ballot. */
-import type { QuorumSizes } from '../../../../consensus/paxos/options.ts';
-import { resolveQuorumSizes } from '../../../../consensus/paxos/options.ts';
 import type { NodeId } from '../../../../consensus/replica.ts';
 import type { ClusterState } from '../../../model/state/state.ts';
 import { readRunQuorums } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
+import { getQuorumSize } from '../../../model/quorums.ts';
 
-interface BallotQuorums extends QuorumSizes {
+interface BallotQuorums {
   readonly voters: readonly NodeId[];
+  readonly prepare: number;
+  readonly accept: number;
 }
 
 /**
@@ -21,5 +22,10 @@ export function getBallotQuorums(
   const recorded = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration
     .voters;
   const voters = recorded ?? nodes.map(({ id }) => id);
-  return { voters, ...resolveQuorumSizes(voters.length, readRunQuorums(trace.database)) };
+  const { elect, commit } = readRunQuorums(trace.database);
+  return {
+    voters,
+    prepare: getQuorumSize(voters.length, elect),
+    accept: getQuorumSize(voters.length, commit),
+  };
 }

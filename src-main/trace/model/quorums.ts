@@ -1,0 +1,134 @@
+/**
+ * Answers whether some nodes are a quorum. Every check, outage and explanation counts with these functions. The replicas
+ * have their own computation and share no code with this one, so that a check can catch a replica that miscounts.
+ */
+import type { Configuration, NodeId } from '../../consensus/replica.ts';
+
+/** How many voters a decision needs. Only this module reads the field. */
+export interface QuorumRule {
+  readonly size: number | 'majority';
+}
+
+/** The quorums of a run. They never change while it runs. */
+export interface Quorums {
+  /** The votes that elect a leader. In Paxos, the promises that let a proposer propose. */
+  readonly elect: QuorumRule;
+  /** The copies that commit an entry, including the leader's. In Paxos, the acceptances that choose a value. */
+  readonly commit: QuorumRule;
+}
+
+/** The nodes that count towards a quorum. Learners and removed nodes do not. */
+export type Voters = Pick<Configuration, 'voters' | 'outgoing'>;
+
+/** A set of voters that must reach a quorum by itself. */
+export interface VoterSet {
+  readonly voters: readonly NodeId[];
+  readonly needed: number;
+}
+
+export interface QuorumCount {
+  readonly isQuorum: boolean;
+  /** What a sentence calls this quorum. */
+  readonly name: 'majority' | 'quorum';
+  /** One set, or the old and then the new voters of a joint configuration. */
+  readonly sets: readonly (VoterSet & { readonly counted: readonly NodeId[] })[];
+}
+
+export const MAJORITY: QuorumRule = { size: 'majority' };
+export const MAJORITY_QUORUMS: Quorums = { elect: MAJORITY, commit: MAJORITY };
+
+/** Reads the quorums from a run's options. A size that is missing, invalid or 0 means a majority. */
+export function readQuorums(options: object): Quorums {
+  const { quorums } = options as { quorums?: { prepare?: unknown; accept?: unknown } | null };
+  return { elect: readRule(quorums?.prepare), commit: readRule(quorums?.accept) };
+}
+
+function readRule(size: unknown): QuorumRule {
+  return typeof size === 'number' && Number.isSafeInteger(size) && size > 0 ? { size } : MAJORITY;
+}
+
+/** Returns how many voters of a set of this size are a quorum. */
+export function getQuorumSize(voters: number, { size }: QuorumRule): number {
+  return size === 'majority' ? Math.floor(voters / 2) + 1 : size;
+}
+
+/** Returns how many voters can be missing while the others can still elect a leader and commit. */
+export function countToleratedFailures(voters: number, { elect, commit }: Quorums): number {
+  return voters - Math.max(getQuorumSize(voters, elect), getQuorumSize(voters, commit));
+}
+
+/** Returns the voters of a configuration. If it is unknown or has none, all of `nodes` vote. */
+export function getVoters(configuration: Voters | null | undefined, nodes: readonly NodeId[]): Voters {
+  return configuration?.voters.length ? configuration : { voters: nodes, outgoing: [] };
+}
+
+/** Returns one set, or the old and then the new voters of a joint configuration (Raft §6). */
+export function listVoterSets({ voters, outgoing }: Voters, rule: QuorumRule): VoterSet[] {
+  const sets = outgoing.length > 0 ? [outgoing, voters] : [voters];
+  return sets.map((set) => ({ voters: set, needed: getQuorumSize(set.length, rule) }));
+}
+
+/** True if the voters that satisfy `isCounted` are a quorum. A configuration without voters has none. */
+export function formsQuorum(voters: Voters, rule: QuorumRule, isCounted: (node: NodeId) => boolean): boolean {
+  return (
+    reachesSize(voters.voters, rule, isCounted) &&
+    (voters.outgoing.length === 0 || reachesSize(voters.outgoing, rule, isCounted))
+  );
+}
+
+function reachesSize(
+  set: readonly NodeId[],
+  rule: QuorumRule,
+  isCounted: (node: NodeId) => boolean,
+): boolean {
+  let count = 0;
+  for (const node of set) if (isCounted(node)) count++;
+  return count >= getQuorumSize(set.length, rule);
+}
+
+/** True if the voters that satisfy `isCounted` can both elect a leader and commit. */
+export function formsBothQuorums(
+  voters: Voters,
+  { elect, commit }: Quorums,
+  isCounted: (node: NodeId) => boolean,
+): boolean {
+  return formsQuorum(voters, elect, isCounted) && formsQuorum(voters, commit, isCounted);
+}
+
+/** Like {@link formsQuorum}, with the numbers that a sentence needs. */
+export function countQuorum(
+  voters: Voters,
+  rule: QuorumRule,
+  isCounted: (node: NodeId) => boolean,
+): QuorumCount {
+  return {
+    isQuorum: formsQuorum(voters, rule, isCounted),
+    name: nameQuorum(voters, rule),
+    sets: listVoterSets(voters, rule).map((set) => ({ ...set, counted: set.voters.filter(isCounted) })),
+  };
+}
+
+/** A quorum is called a majority only if the smallest majority of each set is exactly what it needs. */
+export function nameQuorum(voters: Voters, rule: QuorumRule): QuorumCount['name'] {
+  const isMajority = ({ voters: { length }, needed }: VoterSet): boolean =>
+    needed === getQuorumSize(length, MAJORITY);
+  return listVoterSets(voters, rule).every(isMajority) ? 'majority' : 'quorum';
+}
+
+/**
+ * Formats a count as `2 of 3 voters`, or as `2 of 3 old and 1 of 3 new voters` for a joint configuration.
+ *
+ * @param noun In the plural.
+ */
+export function formatQuorumCount(
+  { sets }: Pick<QuorumCount, 'sets'>,
+  noun: string,
+  formatNumber: (count: number) => string = String,
+): string {
+  const shares = sets.map(
+    ({ counted, voters }) => `${formatNumber(counted.length)} of ${formatNumber(voters.length)}`,
+  );
+  const [first = '', second] = shares;
+  if (second !== undefined) return `${first} old and ${second} new ${noun}`;
+  return `${first} ${sets[0]?.voters.length === 1 ? noun.replace(/s$/, '') : noun}`;
+}
