@@ -25,6 +25,8 @@ export const REASON_CODES = [
    * §2.2).
    */
   'own-value',
+  /** In a `vote` event of basic Paxos: an Accept or a chosen value raised the promise, so no Promise is sent. */
+  'no-prepare',
   /** In a `role` or `refuse` event: the node stepped down or did not campaign, because of `diskStallTimeoutMs`. */
   'disk-stalled',
   /** In a `role` event: the node woke from quiescence without a leader, and started an election. */

@@ -333,6 +333,7 @@ export type ReplicaTransition =
       readonly term: Term;
       readonly candidate: NodeId;
       readonly reason: string;
+      readonly reasonCode?: ReasonCode;
       /** The slot that the promise applies to. If absent, the promise covers the whole log. */
       readonly slot?: LogIndex;
     }

@@ -79,7 +79,8 @@ export function handleAccept(basic: BasicPaxosState, message: AcceptMessage): vo
     );
     return;
   }
-  if (ballot > promised) basic.rules.raisePromise(basic, slot, ballot);
+  if (ballot > promised)
+    basic.rules.raisePromise(basic, slot, ballot, 'an Accept arrived before any Prepare for this ballot');
   preemptLowerBallot(basic, slot, ballot, `${proposer} sent an Accept with a higher ballot`);
   storeAcceptedValue(basic, entry, ballot);
   const replyBody = { slots: [[slot, slot]] as const, round: body.round };

@@ -2,6 +2,7 @@
  * Stores the promise and the accepted value of each slot. A promise is stored on disk as `{ ballot }` in the
  * `promise` table, keyed by slot. `paxos/persistence.ts` describes the remaining tables.
  */
+import { formatBallot, getBallotProposer } from '../paxos/ballots.ts';
 import { recordAccepted, writeSlot } from '../paxos/persistence.ts';
 import type { Entry, LogIndex, StorageRow, Term } from '../replica.ts';
 import type { BasicPaxosState } from './state.ts';
@@ -18,6 +19,25 @@ export function recordPromise(basic: BasicPaxosState, slot: LogIndex, ballot: Te
   trackHighestBallot(basic, ballot);
 }
 
+/** Raises a promise to a ballot whose Prepare the node has not received. */
+export function promiseWithoutPrepare(
+  basic: BasicPaxosState,
+  slot: LogIndex,
+  ballot: Term,
+  reason: string,
+): void {
+  const candidate = getBallotProposer(ballot)!;
+  basic.out.transitions.push({
+    kind: 'vote',
+    term: ballot,
+    candidate,
+    reason,
+    reasonCode: 'no-prepare',
+    slot,
+  });
+  recordPromise(basic, slot, ballot);
+}
+
 /**
  * Raises the promise of each slot that was learned beyond a gap, in the same disk write. The acceptor still votes in
  * such a slot, so a lower ballot could otherwise replace the chosen value.
@@ -25,7 +45,13 @@ export function recordPromise(basic: BasicPaxosState, slot: LogIndex, ballot: Te
 export function promiseLearnedBallots(basic: BasicPaxosState, entries: readonly Entry[]): void {
   for (const { index } of entries) {
     const ballot = index > basic.log.chosenTo ? (basic.log.at(index)?.ballot ?? 0) : 0;
-    if (ballot > getPromisedBallot(basic, index)) recordPromise(basic, index, ballot);
+    if (ballot > getPromisedBallot(basic, index))
+      promiseWithoutPrepare(
+        basic,
+        index,
+        ballot,
+        `it learned a value chosen in ballot ${formatBallot(ballot)}`,
+      );
   }
 }
 

@@ -6,7 +6,7 @@
 import { sendWhenDurable } from '../paxos/learner-state.ts';
 import { BUG_FREE_LEARNER_DECISION_LOGIC } from '../paxos/rules.ts';
 import { pickHighestBallotValue } from '../paxos/safe-value.ts';
-import { recordPromise } from './promises.ts';
+import { promiseWithoutPrepare, recordPromise } from './promises.ts';
 import type { BasicPaxosDecisionLogic } from './state.ts';
 
 export const BUG_FREE_BASIC_PAXOS_DECISION_LOGIC: BasicPaxosDecisionLogic = {
@@ -14,7 +14,7 @@ export const BUG_FREE_BASIC_PAXOS_DECISION_LOGIC: BasicPaxosDecisionLogic = {
   allowsBallot: (ballot, promised) => ballot >= promised,
   // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
   // accept a delayed Accept from an earlier proposer.
-  raisePromise: recordPromise,
+  raisePromise: promiseWithoutPrepare,
   // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,

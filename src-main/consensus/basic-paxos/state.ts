@@ -9,7 +9,7 @@ export interface BasicPaxosDecisionLogic extends LearnerDecisionLogic {
   /** True if an Accept with `ballot` is allowed, given the `promised` ballot. */
   allowsBallot(ballot: Term, promised: Term): boolean;
   /** Called when the ballot of an Accept is higher than the promise. */
-  raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
+  raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term, reason: string): void;
   sendPromise(basic: BasicPaxosState, message: PromiseMessage): void;
   sendAccepted(basic: BasicPaxosState, message: AcceptedMessage): void;
   /** Persists the proposer's new ballot before its Prepare messages are sent. */

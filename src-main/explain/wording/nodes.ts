@@ -14,13 +14,10 @@ export function getRoleOrStatusLabel(
 
 /**
  * Returns the highest ballot that a Paxos acceptor has promised, such as `promised 2.n1`. A leader or candidate shows it
- * as its own ballot instead. Basic Paxos does not record that accepting a value raises the promise, so such a node
- * shows the ballot that it accepted.
+ * as its own ballot instead.
  */
-export function namePromise({ role, term, log }: NodeState, words: ProtocolVocabulary): string {
+export function namePromise({ role, term }: NodeState, words: ProtocolVocabulary): string {
   if (words.promised === undefined || (role !== 'follower' && role !== 'proposer')) return '';
-  const accepted = words.isLed ? 0 : log.reduce((max, { ballot = 0 }) => Math.max(max, ballot), 0);
-  if (accepted > term) return `${words.appended} ${words.number(accepted)}`;
   return term > 0 ? words.promised(term) : '';
 }
 

@@ -63,7 +63,13 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     lastLogTerm: optional(countField),
   },
   term: { from: countField, to: countField, reason: protocolTextField },
-  vote: { term: countField, candidate: sourceField, reason: protocolTextField, slot: optional(countField) },
+  vote: {
+    term: countField,
+    candidate: sourceField,
+    reason: protocolTextField,
+    reasonCode,
+    slot: optional(countField),
+  },
   ballot: {
     stage: oneOf('begun', 'proposed', 'chosen', 'outbid', 'ended'),
     slot: countField,

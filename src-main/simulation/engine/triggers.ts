@@ -61,7 +61,7 @@ function nameEvent(event: EventPayload, node: NodeId): TriggerEvent | undefined 
     case 'ballot':
       return event.stage === 'proposed' ? 'elected' : event.stage === 'begun' ? 'candidacy' : undefined;
     case 'vote':
-      return event.candidate === node ? undefined : 'vote';
+      return event.candidate === node || event.reasonCode === 'no-prepare' ? undefined : 'vote';
     case 'append':
     case 'accept':
       return event.entries === undefined ? 'store' : 'proposal';

@@ -13,6 +13,8 @@ export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary)
     case 'term':
       return `${source} moves from ballot ${number(event.from)} to ${number(event.to)}: ${event.reason}`;
     case 'vote':
+      if (event.reasonCode === 'no-prepare')
+        return `${source} raises its promise${inSlot(event.slot)} to ballot ${number(event.term)}: ${event.reason}`;
       return event.candidate === source
         ? `${source} promises its own ballot ${number(event.term)}`
         : `${source} promises ballot ${number(event.term)}${inSlot(event.slot)} to ${event.candidate}: ${event.reason}`;

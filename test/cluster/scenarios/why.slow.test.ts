@@ -55,7 +55,7 @@ it('prints the answer and the table of the run', { timeout: SCENARIO_MS_MAX }, a
 
     Without Prepare  Slot 1
 n1  promised 1.n1    [1.n1 x=red]
-n2  accepted 1.n3     1.n3 y=blue
+n2  promised 1.n3     1.n3 y=blue
 n3  promised 1.n3    [1.n3 y=blue]
 In brackets: the node knows that it is chosen.
 

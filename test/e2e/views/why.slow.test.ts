@@ -28,7 +28,7 @@ inEveryWindow('the questions of Why?', (open) => {
     const without = [
       'Node Slot 1',
       'n1 promised 1.n1 1.n1 x=red (chosen)',
-      'n2 accepted 1.n3 (differs) 1.n3 y=blue',
+      'n2 promised 1.n3 (differs) 1.n3 y=blue',
       'n3 promised 1.n3 (differs) 1.n3 y=blue (chosen)',
     ];
     await expect.poll(() => rows('Without Prepare')).toEqual(without);

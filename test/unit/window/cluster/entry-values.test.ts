@@ -61,17 +61,6 @@ describe('a node', () => {
     ]);
   });
 
-  it('does not show an older promise after it has accepted a higher ballot in basic Paxos', () => {
-    const log = [{ first: 1, last: 1, term: 103, ballot: 103 }];
-    const nodes = [101, 103, 201].map((term) => node('n2', { role: 'proposer', term, log }));
-    const run = { words: getVocabulary('basic-paxos'), coverage: FULL_COVERAGE, options: {} };
-    expect(buildNodeModels({ nodes, faults: [] }, 0, run).map(({ term }) => term)).toEqual([
-      'accepted 1.n3',
-      'promised 1.n3',
-      'promised 2.n1',
-    ]);
-  });
-
   it('does not put an older value on the entry that replaced it', () => {
     const replaced = node('n1', { lastIndex: 1, log: [{ first: 1, last: 1, term: 2 }] });
     expect(readLogTail(replaced, sliceOf([1], ['lamp=red'])).cells).toMatchObject([

@@ -78,7 +78,11 @@ function beginning(
 }
 
 const ANSWERS = {
-  vote: { type: 'Promise', rank: MESSAGE_PRIORITY_ELECTION, where: 'term = @ballot' },
+  vote: {
+    type: 'Promise',
+    rank: MESSAGE_PRIORITY_ELECTION,
+    where: "term = @ballot AND body ->> '$.reasonCode' IS NOT 'no-prepare'",
+  },
   accept: { type: 'Accepted', rank: MESSAGE_PRIORITY_ENTRIES, where: "body ->> '$.ballot' = @ballot" },
 } as const;
 
