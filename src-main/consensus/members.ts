@@ -1,6 +1,6 @@
 /**
- * Functions that answer membership and quorum questions about a cluster configuration. The UI and the trace
- * checks use them too, so they count quorums exactly as replicas do.
+ * Answers membership and quorum questions about a cluster configuration. Only replicas count quorums with these
+ * functions. Everything that judges or describes them uses `trace/model/quorums.ts`.
  */
 import type { Configuration, NodeId } from './replica.ts';
 
@@ -22,7 +22,10 @@ export function isMember(configuration: Configuration, node: NodeId): boolean {
 }
 
 /** Returns all voters, sorted and without duplicates. */
-export function listVoters({ voters, outgoing }: Configuration): readonly NodeId[] {
+export function listVoters({
+  voters,
+  outgoing,
+}: Pick<Configuration, 'voters' | 'outgoing'>): readonly NodeId[] {
   return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])].sort();
 }
 

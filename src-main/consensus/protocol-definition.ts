@@ -42,8 +42,6 @@ interface ProtocolOptionSpec<Options extends TimerSettings> {
    * change is safe. A protocol that allows every such change omits this method.
    */
   validateDiskReuse?(before: Options, after: Options, voters: number): string | undefined;
-  /** Returns how many healthy, connected voters guarantee progress, regardless of which voters they are. */
-  votersNeeded(options: Options, voters: number): number;
 }
 
 export interface ReplicaConfig<Options, Bug> {

@@ -2,7 +2,7 @@
  * Tracks the state of an exercise attempt from its events: the cluster state, past events, and the outcome of
  * the client operations that each exercise button started.
  */
-import { majoritySize } from '../consensus/members.ts';
+import { listVoters } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
 import { findLeader, type ObservedClusterState } from '../control/live-state.ts';
 import { CLIENT_CALL_SCHEMAS } from '../scenarios/language/calls.ts';
@@ -27,6 +27,9 @@ import type { Exercise } from './exercise-fields.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
 import type { ExerciseButtonResult } from './model/graded.ts';
 import type { ExerciseCondition, ButtonClientRequestStatus } from './checkpoints.ts';
+import { formsQuorum, type QuorumRule, type Quorums } from '../trace/model/quorums.ts';
+import { getClusterVoters } from '../trace/model/state/members.ts';
+import { getExerciseQuorums } from './exercise-scenario.ts';
 
 /** The event kinds needed by conditions that wait for something to happen, such as an election. */
 const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -55,6 +58,7 @@ interface OfferOperations {
 
 export class AttemptState {
   readonly state: ClusterState = createInitialClusterState([]);
+  readonly quorums: Quorums;
   /**
    * Maps node aliases to nodes. An exercise defines an alias with the `as` field of a checkpoint (one part of
    * an objective).
@@ -77,8 +81,9 @@ export class AttemptState {
   #seen: ObservedClusterState = { atNs: 0, state: this.state, notable: [] };
   #isAcknowledged = false;
 
-  constructor({ offers }: Pick<Exercise, 'offers'>) {
+  constructor({ offers, setup }: Pick<Exercise, 'offers' | 'setup'>) {
     this.#offers = offers;
+    this.quorums = getExerciseQuorums({ setup });
     const latest = (): ObservedClusterState => this.#seen;
     const happened = this.#happened;
     const recording: ConditionEventSource = {
@@ -150,7 +155,7 @@ export class AttemptState {
         return !this.#isAcknowledged && invoked > acknowledged + failed + unknown;
       }
       case 'split-vote':
-        return isSplit(this.state.nodes);
+        return isSplit(this.state.nodes, this.quorums.elect);
       default:
         return this.#conditions.holds(condition, since, this.#seen);
     }
@@ -241,14 +246,15 @@ function isCall(command: object): boolean {
   return CALLS.includes(String((command as { kind?: unknown }).kind));
 }
 
-/** True if every running node has voted in the latest term and no candidate has a majority. */
-function isSplit(nodes: readonly NodeState[]): boolean {
+/** True if every running voter has voted in the latest term and no candidate has a quorum. */
+function isSplit(nodes: readonly NodeState[], rule: QuorumRule): boolean {
   const term = Math.max(...nodes.map((node) => node.term));
-  const votes = new Map<NodeId, number>();
-  for (const { status, term: at, votedFor } of nodes) {
-    if (status !== 'running') continue;
-    if (at < term || votedFor === null) return false;
-    votes.set(votedFor, (votes.get(votedFor) ?? 0) + 1);
-  }
-  return votes.size > 1 && Math.max(...votes.values()) < majoritySize(nodes.length);
+  const voters = getClusterVoters(nodes);
+  const running = nodes.filter(({ id, status }) => status === 'running' && listVoters(voters).includes(id));
+  if (running.some((node) => node.term < term || node.votedFor === null)) return false;
+  const camps = [...Map.groupBy(running, ({ votedFor }) => votedFor).values()];
+  return (
+    camps.length > 1 &&
+    !camps.some((camp) => formsQuorum(voters, rule, (voter) => camp.some(({ id }) => id === voter)))
+  );
 }

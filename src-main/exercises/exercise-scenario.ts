@@ -5,6 +5,7 @@
 import { parse } from 'yaml';
 import { scenarioSchema, loadBuiltInScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { Exercise, ExerciseFields } from './exercise-fields.ts';
+import { readQuorums, type Quorums } from '../trace/model/quorums.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type ExerciseVariant = ExerciseFields & Pick<Exercise, 'drawn'>;
@@ -40,6 +41,10 @@ export function getButtonSteps(offer: ExerciseFields['offers'][string] | undefin
 export function getExerciseProtocol({ setup }: Pick<Exercise, 'setup'>): string {
   // The setup has been validated but is stored as raw YAML data, hence the cast.
   return ((setup?.cluster ?? {}) as { protocol?: string }).protocol ?? 'raft';
+}
+
+export function getExerciseQuorums({ setup }: Pick<Exercise, 'setup'>): Quorums {
+  return readQuorums(((setup?.cluster ?? {}) as { options?: object }).options ?? {});
 }
 
 /** Returns the id of the system that the exercise names, if any. */

@@ -10,6 +10,7 @@ import { computeGroupOutages } from '../trace/model/group-outages.ts';
 import type { GroupOverview } from '../trace/model/groups.ts';
 import { addDiskFindings, countWriteLosses, type RunAudit } from './check-finished-run.ts';
 import { combineGroupChecks, WHOLE_RUN, type GroupCheck } from './combine-group-checks.ts';
+import { getQuorumSize, MAJORITY } from '../trace/model/quorums.ts';
 
 /** Finishes the checks of every group, after the run has stopped. */
 export function checkGroups({ groups }: MultiGroupSimulation): GroupCheck[] {
@@ -53,7 +54,7 @@ function listWritesWithoutQuorum(
       (disk) =>
         index !== null && (index <= disk.compacted ? trustsSnapshots : disk.operationAt(index) === id),
     ).length;
-    if (holders > disks.length / 2) return [];
+    if (holders >= getQuorumSize(disks.length, MAJORITY)) return [];
     const isUncertain = !trustsSnapshots && disks.some(({ compacted }) => (index ?? Infinity) <= compacted);
     return { operation: id, index, holders, ...(isUncertain && { isUncertain }) };
   });

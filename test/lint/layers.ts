@@ -237,7 +237,7 @@ export const layers: readonly Layer[] = [
   { path: main('exercises/model'), mayImport: [main('trace/model'), main('text')], packages: ['zod'] },
   {
     path: main('scenarios/given-logs'),
-    mayImport: [main('text'), main('consensus')],
+    mayImport: [main('text'), main('consensus'), main('trace/model')],
     typesOnlyFrom: [main('consensus')],
     packages: [],
   },

@@ -1,5 +1,5 @@
 /** The protocol definition of basic Paxos. */
-import { validatePaxosDiskReuse, countVotersNeededForProgress } from '../paxos/options.ts';
+import { validatePaxosDiskReuse } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-definition.ts';
 import {
   BASIC_PAXOS_DEFAULTS,
@@ -23,7 +23,6 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
     flaw: validateBasicPaxosOptions,
     validateChanges: validateBasicPaxosOptionChanges,
     validateDiskReuse: validatePaxosDiskReuse,
-    votersNeeded: countVotersNeededForProgress,
   },
   bugs: BASIC_PAXOS_BUGS,
 };

@@ -7,7 +7,6 @@ import {
   PAXOS_DEFAULTS,
   PAXOS_OPTION_SCHEMAS,
   resolvePaxosOptions,
-  countVotersNeededForProgress,
   type PaxosOptions,
 } from './options.ts';
 import { PAXOS_BUGS, type PaxosBug } from './planted-bugs.ts';
@@ -24,7 +23,6 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
     flaw: validatePaxosOptions,
     validateChanges: validatePaxosOptionChanges,
     validateDiskReuse: validatePaxosDiskReuse,
-    votersNeeded: countVotersNeededForProgress,
   },
   bugs: PAXOS_BUGS,
 };

@@ -94,15 +94,6 @@ export function validatePaxosOptions(options: PaxosOptions, voters = 0): string 
   return validateReplicationOptions(options) ?? validateQuorums(voters, quorums);
 }
 
-/** Returns the number of voters needed for progress, which is the size of the larger quorum. */
-export function countVotersNeededForProgress(
-  { quorums }: Pick<PaxosOptions, 'quorums'>,
-  voters: number,
-): number {
-  const { prepare, accept } = resolveQuorumSizes(voters, quorums);
-  return Math.max(prepare, accept);
-}
-
 /** Returns both quorum sizes, with 0 replaced by a majority of `voters`. */
 export function resolveQuorumSizes(voters: number, { prepare, accept }: QuorumSizes): QuorumSizes {
   return { prepare: prepare || majoritySize(voters), accept: accept || majoritySize(voters) };

@@ -1,5 +1,4 @@
 /** The protocol definition of Raft. */
-import { majoritySize } from '../members.ts';
 import type { Protocol } from '../protocol-definition.ts';
 import { validateRaftOptionChanges } from './change-options.ts';
 import { RAFT_OPTION_SCHEMAS } from './option-schemas.ts';
@@ -16,7 +15,6 @@ export const RAFT: Protocol<RaftOptions, RaftBug> = {
     resolve: resolveRaftOptions,
     flaw: validateRaftOptions,
     validateChanges: validateRaftOptionChanges,
-    votersNeeded: (_options, voters) => majoritySize(voters),
   },
   bugs: RAFT_BUGS,
 };

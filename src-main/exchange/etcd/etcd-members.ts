@@ -4,6 +4,7 @@ import type { EventPayload } from '../../trace/model/events.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { fromEtcdId } from '../../formats/etcd-raft/etcd-mapping.ts';
 import type { EtcdConf, EtcdLine } from '../../formats/etcd-raft/etcd-mapping.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** A configuration with a string key for comparisons. */
 interface Known {
@@ -30,7 +31,7 @@ export class EtcdMembers {
 
   /** The number of votes needed to elect a leader. */
   get majority(): number {
-    return Math.floor((this.#inForce?.configuration.voters.length ?? 0) / 2) + 1;
+    return getQuorumSize(this.#inForce?.configuration.voters.length ?? 0, MAJORITY);
   }
 
   /** True if the node is a voter. Without a known configuration, every node is assumed to be one. */

@@ -46,7 +46,7 @@ export interface DraftObjective {
 export interface Draft {
   readonly title: string;
   /** With `logs`, the nodes differ from each other, so the draft names them by id and not by role. */
-  readonly cluster: { readonly nodes: number; readonly logs?: object };
+  readonly cluster: { readonly nodes: number; readonly logs?: object; readonly options?: object };
   readonly workload: object | undefined;
   /** The longest election timeout. */
   readonly timeoutMs: number;

@@ -1,5 +1,4 @@
 /** Lists what was done to a run's cluster, in terms of the tools that an exercise can offer. */
-import { majoritySize } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listAcceptedCommands, sortRoleChangesFirst } from '../../scenarios/generate-scenario.ts';
 import { findMinoritySides, listEndpoints } from '../../scenarios/performing/healthy-nodes.ts';
@@ -17,6 +16,7 @@ import type { Fault } from '../../trace/model/faults/fault.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { describeCommand } from '../../trace/wording/describe-command.ts';
 import type { DraftActionKind, DraftObjective } from './draft.ts';
+import { formsBothQuorums, getVoters, type Quorums } from '../../trace/model/quorums.ts';
 
 /** The cluster as the listed actions have left it. */
 export interface Situation {
@@ -73,9 +73,10 @@ const LABEL_CHARS_MAX = 40;
 export function listRunActions(
   events: readonly TraceEvent[],
   protocol: string,
+  quorums: Quorums,
   hasGivenLogs = false,
 ): { actions: RunAction[]; notes: string[] } {
-  return new ActionList(events, protocol, hasGivenLogs);
+  return new ActionList(events, protocol, quorums, hasGivenLogs);
 }
 
 /** Returns the button that sends a client command. */
@@ -97,6 +98,7 @@ class ActionList {
   readonly actions: RunAction[] = [];
   readonly notes: string[] = [];
   readonly #protocol: string;
+  readonly #quorums: Quorums;
   readonly #commands: readonly Operator[];
   /** The command that started each fault. */
   readonly #causes = new Map<FaultId, EventId | undefined>();
@@ -111,7 +113,8 @@ class ActionList {
   #hasWorkload = false;
   #now: Pick<RunAction, 'atNs' | 'origin'> = { atNs: 0, origin: '' };
 
-  constructor(events: readonly TraceEvent[], protocol: string, hasGivenLogs: boolean) {
+  constructor(events: readonly TraceEvent[], protocol: string, quorums: Quorums, hasGivenLogs: boolean) {
+    this.#quorums = quorums;
     this.#protocol = protocol;
     this.#hasGivenLogs = hasGivenLogs;
     this.#commands = listAcceptedCommands(events).filter(
@@ -303,7 +306,11 @@ class ActionList {
       impaired,
       voters,
       isPartitioned: this.#partitions.size > 0,
-      hasMajority: voters.filter((node) => !impaired.includes(node)).length >= majoritySize(voters.length),
+      hasMajority: formsBothQuorums(
+        getVoters(null, voters),
+        this.#quorums,
+        (node) => !impaired.includes(node),
+      ),
     };
   }
 }

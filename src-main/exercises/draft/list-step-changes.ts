@@ -1,13 +1,13 @@
 /** Lists the steps that can follow the last step of a drafted exercise. It simulates nothing. */
-import { majoritySize } from '../../consensus/members.ts';
 import { nameAliases } from '../describe-completion.ts';
 import { OBJECTIVES_MAX, type ExerciseFields } from '../exercise-fields.ts';
-import { getExerciseProtocol } from '../exercise-scenario.ts';
+import { getExerciseProtocol, getExerciseQuorums } from '../exercise-scenario.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { StepChanges } from '../model/step-changes.ts';
 import { getNextNumber, type Draft, type DraftActionKind, type DraftObjective, type Role } from './draft.ts';
 import { findKeptFaults } from './find-kept-faults.ts';
 import { readDraft } from './read-draft.ts';
+import { countToleratedFailures } from '../../trace/model/quorums.ts';
 
 type NextStep = StepChanges['addable'][number] & Pick<DraftObjective, 'kind' | 'sides'>;
 
@@ -44,10 +44,13 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
   );
   const count = (kind: DraftActionKind): number => objectives.filter((one) => one.kind === kind).length;
   const voters = cluster.nodes + count('promote') - count('remove');
-  const healthy = voters - new Set([...down, ...paused, ...cutOff.flat()]).size;
+  const impaired = new Set([...down, ...paused, ...cutOff.flat()]).size;
+  const healthy = voters - impaired;
   const protocol = getExerciseProtocol(exercise);
-  // Without a majority, whether a leader remains depends on the timing.
-  const hasLeader = healthy >= majoritySize(voters) && !isLeaderlessProtocol(protocol);
+  // Without a quorum, whether a leader remains depends on the timing.
+  const hasLeader =
+    impaired <= countToleratedFailures(voters, getExerciseQuorums(exercise)) &&
+    !isLeaderlessProtocol(protocol);
   const roles: readonly Role[] = hasLeader ? ['leader', 'healthy-follower'] : ['healthy-node'];
   const onRole = (kind: DraftActionKind, verb: string, role: Role): NextStep => {
     const noun = role.replace('healthy-', '');

@@ -14,6 +14,7 @@ import {
 } from './draft.ts';
 import { findEffects } from './find-effects.ts';
 import { listRunActions, type RunAction } from './list-run-actions.ts';
+import { readQuorums } from '../../trace/model/quorums.ts';
 
 export interface DraftSource extends Pick<Draft, 'title' | 'cluster' | 'timeoutMs' | 'notes'> {
   readonly protocol: string;
@@ -90,6 +91,7 @@ function readActions(source: DraftSource) {
   const { actions, notes } = listRunActions(
     events.filter(({ atNs }) => atNs <= endNs),
     source.protocol,
+    readQuorums(source.cluster.options ?? {}),
     source.cluster.logs !== undefined,
   );
   return {

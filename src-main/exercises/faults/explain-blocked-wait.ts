@@ -2,7 +2,7 @@
  * Finds why the active faults rule out a condition that a step waits for. The rules describe Raft. They name a blocker
  * only if waiting cannot help, and say nothing about any other condition.
  */
-import { majoritySize } from '../../consensus/members.ts';
+import { listVoters } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listBlockedLinks } from '../../scenarios/performing/healthy-nodes.ts';
 import { spellNumber } from '../../text/words.ts';
@@ -16,10 +16,12 @@ import {
 import type { ExerciseCondition } from '../checkpoints.ts';
 import type { Exercise } from '../exercise-fields.ts';
 import { getButtonSteps } from '../exercise-scenario.ts';
+import { formsQuorum, getVoters, nameQuorum, type Quorums, type Voters } from '../../trace/model/quorums.ts';
 
 export interface Situation extends Pick<ClusterState, 'nodes' | 'faults'>, Pick<Exercise, 'offers'> {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  readonly quorums: Quorums;
   /** The node of each alias. */
   readonly named: ReadonlyMap<string, NodeId>;
 }
@@ -128,7 +130,7 @@ class Connectivity {
   readonly running: readonly NodeState[];
   readonly #situation: Situation;
   readonly #blocked: readonly string[];
-  readonly #voters: readonly NodeId[];
+  readonly #voters: Voters;
 
   constructor(situation: Situation) {
     const { nodes, faults } = situation;
@@ -140,8 +142,10 @@ class Connectivity {
     this.running = nodes.filter(({ status }) => status === 'running' || status === 'starting');
     this.#situation = situation;
     this.#blocked = listBlockedLinks(faults);
-    this.#voters =
-      (this.leader ?? newest)?.configuration?.configuration.voters ?? members.map(({ id }) => id);
+    this.#voters = getVoters(
+      (this.leader ?? newest)?.configuration?.configuration,
+      members.map(({ id }) => id),
+    );
   }
 
   /** Returns the node that a condition is about, unless it names a role. */
@@ -161,14 +165,17 @@ class Connectivity {
     const loyal = this.running.filter((node) => this.hears(node, leader));
     const rivals = this.running.filter((node) => !loyal.includes(node));
     if (loyal.some(({ term }) => term > leader.term)) return false;
-    if (checkQuorum && !this.#isMajority(this.#listGroup(leader))) return false;
+    if (checkQuorum && !this.#isQuorum(this.#listGroup(leader), 'commit')) return false;
     // Without these options, one vote request spreads a newer term.
     if (!preVote && !checkQuorum && rivals.some((rival) => loyal.some((node) => this.hears(node, rival))))
       return false;
     const mayVoteFor = (rival: NodeState, voter: NodeState): boolean =>
       rivals.includes(voter) || (!checkQuorum && voter.commit <= rival.lastIndex);
     return !rivals.some((rival) =>
-      this.#isMajority(this.#listGroup(rival).filter((voter) => mayVoteFor(rival, voter))),
+      this.#isQuorum(
+        this.#listGroup(rival).filter((voter) => mayVoteFor(rival, voter)),
+        'elect',
+      ),
     );
   }
 
@@ -181,15 +188,17 @@ class Connectivity {
   explainNoMajority(): string | undefined {
     const groups = this.running.map((node) => this.#listGroup(node));
     const [largest = []] = groups.toSorted((a, b) => b.length - a.length);
-    if (this.#isMajority(largest)) return undefined;
+    const purpose = largest.some((node) => node === this.leader) ? 'commit' : 'elect';
+    if (groups.some((group) => this.#isQuorum(group, purpose))) return undefined;
+    const needs = `this step needs a ${nameQuorum(this.#voters, this.#situation.quorums[purpose])}`;
     return largest.length === 0
-      ? 'No voter is running, but this step needs a majority.'
-      : `The largest connected group has ${this.#count(largest)}, but this step needs a majority.`;
+      ? `No voter is running, but ${needs}.`
+      : `The largest connected group has ${this.#count(largest)}, but ${needs}.`;
   }
 
   explainMinority(node: NodeState): string | undefined {
     const group = this.#listGroup(node);
-    return this.#isMajority(group)
+    return this.#isQuorum(group, 'elect')
       ? undefined
       : `${node.id} has only ${this.#count(group)}, so it cannot win an election.`;
   }
@@ -208,20 +217,24 @@ class Connectivity {
   }
 
   #keepVoters(nodes: readonly NodeState[]): NodeState[] {
-    return nodes.filter(({ id }) => this.#voters.includes(id));
+    return nodes.filter(({ id }) => listVoters(this.#voters).includes(id));
   }
 
   #areLinked(a: NodeState, b: NodeState): boolean {
     return this.hears(a, b) && this.hears(b, a);
   }
 
-  #isMajority(group: readonly NodeState[]): boolean {
-    return group.length >= majoritySize(this.#voters.length);
+  #isQuorum(group: readonly NodeState[], purpose: keyof Quorums): boolean {
+    return formsQuorum(this.#voters, this.#situation.quorums[purpose], (voter) =>
+      group.some(({ id }) => id === voter),
+    );
   }
 
   /** Returns words such as `three of five nodes`. */
   #count({ length }: readonly NodeState[]): string {
-    const all = this.#voters.length;
-    return `${length === all ? 'all' : `${spellNumber(length)} of`} ${spellNumber(all)} nodes`;
+    const all = listVoters(this.#voters).length;
+    const noun =
+      this.#situation.nodes.filter(({ status }) => status !== 'absent').length === all ? 'nodes' : 'voters';
+    return `${length === all ? 'all' : `${spellNumber(length)} of`} ${spellNumber(all)} ${noun}`;
   }
 }

@@ -1,5 +1,4 @@
 /** Tracks the faults that the current objective needs, and decides where a student continues after ending one early. */
-import { majoritySize } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listBlockedLinks } from '../../scenarios/performing/healthy-nodes.ts';
 import { formatList } from '../../text/words.ts';
@@ -11,6 +10,7 @@ import { readDraft } from '../draft/read-draft.ts';
 import type { Exercise } from '../exercise-fields.ts';
 import { describeFaultChange } from '../instructions.ts';
 import { includesFault, listKeptFaults, listLastingFaults, type KeptFault } from './kept-faults.ts';
+import { countToleratedFailures } from '../../trace/model/quorums.ts';
 
 /** The indexes of the current objective and of its next checkpoint. */
 export type Position = readonly [objective: number, moment: number];
@@ -139,7 +139,7 @@ export class FaultTracker {
   }
 
   /**
-   * Finds the latest objective whose earlier faults remain. They must leave a majority, because only then does the
+   * Finds the latest objective whose earlier faults remain. They must leave a quorum, because only then does the
    * cluster return to the state that the objective expects. A membership change cannot be repeated, so after one the
    * student stays at the current objective and restores the fault on the same node.
    */
@@ -150,7 +150,8 @@ export class FaultTracker {
       if (UNREPEATABLE_ACTIONS.includes(this.#getAction(at))) return at === current ? undefined : current;
       const faults = listKeptFaults(this.#objectives[at - 1]?.keeps);
       const impaired = new Set(faults.flatMap(({ nodes }) => nodes));
-      if (faults.every(remains) && size - impaired.size >= majoritySize(size)) return at;
+      if (faults.every(remains) && impaired.size <= countToleratedFailures(size, this.#attempt.quorums))
+        return at;
     }
     return 0;
   }

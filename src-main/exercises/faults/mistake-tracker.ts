@@ -195,6 +195,7 @@ export class MistakeTracker {
       offers: this.#exercise.offers,
       preVote: options.preVote === true,
       checkQuorum: options.checkQuorum === true,
+      quorums: this.#attempt.quorums,
       named,
     };
   }

@@ -36,7 +36,13 @@ begun AS ( -- a fault that removes a leader before its first commit starts anoth
   JOIN fault f ON f.from_ns >= e.elected_ns AND f.from_ns < coalesce(p.to_ns, p.end_ns)
   JOIN lane ON lane.node = e.leader AND lane.role = 'leader' AND lane.term = e.term AND lane.from_ns <= f.from_ns AND coalesce(lane.to_ns, 9e15) >= f.from_ns
   WHERE (f.type IN ('kill', 'stop', 'pause', 'power-loss') AND e.leader IN (SELECT value FROM json_each(f.targets)))
-    OR (f.type = 'partition' AND 2 * (SELECT count(*) FROM json_each(f.targets) WHERE value LIKE e.leader || '>%') >= (SELECT json_array_length(nodes) FROM run))
+    OR (f.type = 'partition' AND EXISTS ( -- the leader reaches no quorum in one of its sets of voters
+      SELECT 1 FROM run, json_each(coalesce((
+        SELECT json_array(body -> '$.configuration.voters', body -> '$.configuration.outgoing') FROM event
+        WHERE kind = 'configuration' AND source = e.leader AND at_ns <= f.from_ns AND body ->> '$.stage' <> 'committed' ORDER BY at_ns DESC, seq DESC LIMIT 1
+      ), json_array(json(run.nodes)))) voters
+      WHERE json_array_length(voters.value) > 0 AND coalesce(nullif(run.options ->> '$.quorums.accept', 0), json_array_length(voters.value) / 2 + 1)
+        > (SELECT count(*) FROM json_each(voters.value) voter WHERE e.leader || '>' || voter.value NOT IN (SELECT value FROM json_each(f.targets)))))
 )
 SELECT lost_ns, to_ns, (SELECT max(number) FROM election WHERE number > 1 AND started_ns = from_ns AND elected_ns <= end_ns AND (begun.lost_ns = from_ns OR elected_ns > begun.lost_ns)) AS number,
   (SELECT min(number) FROM election WHERE number > 1 AND started_ns = from_ns AND elected_ns <= end_ns AND (begun.lost_ns = from_ns OR elected_ns > begun.lost_ns)) AS first_number

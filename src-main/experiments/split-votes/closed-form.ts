@@ -3,6 +3,7 @@
  * Practice, §9.2).
  */
 import { computeBinomialUpperTail } from '../statistics/binomial.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 export interface FirstElectionParameters {
   readonly servers: number;
@@ -19,7 +20,7 @@ export interface FirstElectionParameters {
  * binomially distributed.
  */
 export function computeSplitVoteProbability({ servers, alive, latency }: FirstElectionParameters): number {
-  const candidates = alive - Math.floor(servers / 2) + 1;
+  const candidates = alive - getQuorumSize(servers, MAJORITY) + 2;
   return computeBinomialUpperTail(alive, latency, candidates - 1);
 }
 

@@ -1,5 +1,4 @@
 /** Says what a change costs. */
-import { majoritySize } from '../../consensus/members.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { pluralize } from '../../text/words.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
@@ -11,6 +10,7 @@ import { askPlanner, ELECTION_OPTIONS, getToleratedStallMs, listChangedOptions }
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { toPlanSystem, toPlanZones } from './system-settings.ts';
 import type { Variant } from './variant.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 export function describePrice(baseline: Variant, variant: Variant, model: IncidentModel): string {
   const [before, after] = [baseline.settings, variant.settings];
@@ -39,8 +39,8 @@ function listSizePrices(baseline: Variant, variant: Variant): (string | false)[]
   return [
     after > before && `${pluralize(after - before, 'more machine')}.`,
     variant.writePrice ??
-      (majoritySize(after) > majoritySize(before) &&
-        `Each write waits for ${majoritySize(after)} disks instead of ${majoritySize(before)}.`),
+      (getQuorumSize(after, MAJORITY) > getQuorumSize(before, MAJORITY) &&
+        `Each write waits for ${getQuorumSize(after, MAJORITY)} disks instead of ${getQuorumSize(before, MAJORITY)}.`),
   ];
 }
 

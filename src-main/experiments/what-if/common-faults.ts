@@ -3,9 +3,9 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { listNodesInFault } from '../../scenarios/language/faults.ts';
 import { getFaultEffect, haltsNode, takesNodeDown, type AnyFault } from '../../trace/model/faults/effects.ts';
 import { listLinksBetween } from '../../trace/model/faults/links.ts';
-import { majoritySize } from '../../consensus/members.ts';
 import type { StepFault } from './record-step-faults.ts';
 import { mapSteps, omitActions, type DraftStep } from './scenario-draft.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** A fault of one member is on its node, or on all its links in one direction or in both. */
 const SCOPES = ['node', 'from', 'to', 'both'] as const;
@@ -54,7 +54,8 @@ export function findCommonFaults(
       const covered = new Set(
         [...active, ...(fault.scope === 'node' ? down.filter(overlaps) : [])].map(({ node }) => node),
       );
-      if (covered.size < among.length || active.length < Math.max(majoritySize(among.length), 2)) continue;
+      if (covered.size < among.length || active.length < Math.max(getQuorumSize(among.length, MAJORITY), 2))
+        continue;
       const all = active.splice(0).sort((a, b) => a.severity - b.severity || a.node.localeCompare(b.node));
       const [mildest = fault, middle = fault] = [all[0], all[Math.floor(all.length / 2)]];
       common.push({ all, typical: mildest.severity < MILD_SHARE * middle.severity ? mildest : middle });

@@ -1,5 +1,4 @@
 /** Finds out by one simulation which nodes and links each step really hits, and for how long. */
-import { majoritySize } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { listNodesInFault, type UnresolvedFault } from '../../scenarios/language/faults.ts';
@@ -10,6 +9,7 @@ import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { FaultId, TraceEvent } from '../../trace/model/events.ts';
 import { haltsNode } from '../../trace/model/faults/effects.ts';
 import { validateDraft, type ScenarioDraft } from './scenario-draft.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 export interface StepFault {
   readonly draft: UnresolvedFault;
@@ -92,6 +92,6 @@ export function sumQuorumLossMs(faults: readonly StepFault[], nodes: readonly No
       .filter(({ fromMs, durationMs }) => fromMs <= ms && ms < fromMs + durationMs)
       .flatMap(({ targets }) => targets);
     const running = nodes.filter((node) => !down.includes(node));
-    return running.length < majoritySize(nodes.length) ? sum + (times[at + 1] ?? ms) - ms : sum;
+    return running.length < getQuorumSize(nodes.length, MAJORITY) ? sum + (times[at + 1] ?? ms) - ms : sum;
   }, 0);
 }

@@ -1,5 +1,5 @@
 /** Recognises and explains an outage that began because most members were shut down together. */
-import { hasServerClocks, selectClaims } from '../../api/index.ts';
+import { getQuorumSize, hasServerClocks, MAJORITY, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, ClaimOf, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { explainOutage } from './process-causes.ts';
@@ -11,7 +11,8 @@ export function selectClusterStop(claims: readonly IncidentClaim[], info: TraceI
   const down = selectClaims(claims, 'node-down').filter(({ timing }) => timing === 'trigger');
   const [loss] = selectClaims(claims, 'leader-lost');
   const isMajority =
-    down.length * 2 > info.nodes.length && (down.length > 1 || info.coverage.clusterSize === undefined);
+    down.length >= getQuorumSize(info.nodes.length, MAJORITY) &&
+    (down.length > 1 || info.coverage.clusterSize === undefined);
   const isGraceful = down.every(({ how }) => how === 'stopped');
   const hasLeader = loss === undefined || down.some(({ node }) => node === loss.node);
   return hasServerClocks(info.coverage) && isMajority && isGraceful && hasLeader ? down : [];
@@ -22,7 +23,7 @@ export function explainClusterStop(logs: LogEvidence, { claims }: ClaimedInciden
   const stops = selectClusterStop(claims, info);
   const suspects = stops.flatMap(({ node, fromNs }) => explainOutage(logs, node, fromNs));
   if (suspects.length === 0 || suspects.some(({ kind }) => kind !== 'restart')) return undefined;
-  const nodes = info.nodes.filter((member) => stops.some(({ node }) => node === member));
+  const nodes = logs.voters.filter((member) => stops.some(({ node }) => node === member));
 
   const isCounted = nodes.length > 1 && info.coverage.clusterSize === undefined;
   return {
@@ -30,6 +31,6 @@ export function explainClusterStop(logs: LogEvidence, { claims }: ClaimedInciden
       nodes.length > 1
         ? suspects.map((suspect) => ({ ...suspect, check: SPECIFIC_CHECKS.clusterStop }))
         : suspects,
-    lostMajority: isCounted ? { nodes, voters: info.nodes.length, paused: 0, hasMore: false } : null,
+    lostMajority: isCounted ? { nodes, voters: logs.voters.length, paused: 0, hasMore: false } : null,
   };
 }

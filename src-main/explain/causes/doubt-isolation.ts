@@ -8,6 +8,7 @@ import type { LogEvidence } from './log-evidence.ts';
 import type { Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { createUnknown } from './unknown-cause.ts';
+import { isQuorumAt } from './voter-history.ts';
 
 /**
  * A member logs the same errors whether its peers' machines are off or it is cut off. If only its own errors support
@@ -31,7 +32,7 @@ export function doubtIsolation(logs: LogEvidence, incident: ClaimedIncident, sus
   const peers = logs.run.info.nodes.filter((peer) => peer !== node);
   const unreached = peers.filter((peer) => errors.some((one) => one.peer === peer));
   const hadNoQuorum =
-    unreached.length > Math.max(Math.floor(peers.length / 2), 1) ||
+    unreached.filter((peer) => logs.voters.includes(peer)).length > logs.tolerated ||
     selectClaims(incident.claims, 'failed-elections').some(
       (claim) => claim.node === node && incident.kind === 'no-leader',
     ) ||
@@ -78,5 +79,5 @@ function werePeersRunning(
       logs.events('refuse', firstErrorNs, untilNs, member).length > 0 ||
       links.some(({ peer, state }) => peer === member && state === 'up'),
   );
-  return running.length * 2 > info.nodes.length;
+  return isQuorumAt(logs.run, atNs, 'elect', running);
 }

@@ -1,4 +1,5 @@
 /** Loads what the server logs show around an incident, and answers the questions that the rules ask. */
+import { countToleratedFailures, listVoters, readQuorums } from '../../api/index.ts';
 import type {
   ElectionRow,
   EventKind,
@@ -16,6 +17,7 @@ import type { EventOf } from '../../trace/model/events.ts';
 import { getSystemFamily, type SystemFamily } from './system-family.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { loadIfFew, loadRunEvents, type RunEvents } from './run-events.ts';
+import { getVotersAt, type VoterHistory } from './voter-history.ts';
 
 export interface DiagnosedRun {
   readonly info: TraceInfo;
@@ -23,6 +25,7 @@ export interface DiagnosedRun {
   readonly logs: readonly MemberLog[] | undefined;
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
+  readonly voters: VoterHistory;
   /** The types of message that a fault is limited to, and that the run never sent. */
   readonly unsentMessages: readonly string[];
 }
@@ -44,7 +47,7 @@ export async function loadLogEvidence(
   run: DiagnosedRun,
   atNs: Nanoseconds,
 ): Promise<LogEvidence> {
-  return new LogEvidence(run, await loadRunEvents(ask, run), [
+  return new LogEvidence(run, atNs, await loadRunEvents(ask, run), [
     ...(await loadEventsAround(ask, run, KINDS, atNs, WINDOW_NS.loaded)),
     // Refused votes have their own limit, because a member that is cut off causes very many.
     ...(await loadEventsAround(ask, run, ['refuse'], atNs, WINDOW_NS.missingMember)),
@@ -80,11 +83,14 @@ export async function loadEventsAround(
 export class LogEvidence {
   readonly run: DiagnosedRun;
   readonly family: SystemFamily;
+  /** The voters when the incident began. */
+  readonly voters: readonly NodeId[];
   readonly #whole: RunEvents;
   readonly #events: readonly TraceEvent[];
 
-  constructor(run: DiagnosedRun, whole: RunEvents, events: readonly TraceEvent[]) {
+  constructor(run: DiagnosedRun, atNs: Nanoseconds, whole: RunEvents, events: readonly TraceEvent[]) {
     this.run = run;
+    this.voters = listVoters(getVotersAt(run, atNs));
     this.family = getSystemFamily(run.info);
     this.#whole = whole;
     this.#events = events;
@@ -154,7 +160,6 @@ export class LogEvidence {
 
   /** The number of members that can fail without costing the quorum, as far as the members are known. */
   get tolerated(): number {
-    const { length } = this.run.info.nodes;
-    return Math.max(Math.floor((length - 1) / 2), 1);
+    return Math.max(countToleratedFailures(this.voters.length, readQuorums(this.run.info.options)), 1);
   }
 }

@@ -1,10 +1,10 @@
 /** Finds in server logs the members whose absence left no quorum during an outage. */
-import { haltsNode, selectClaims } from '../../api/index.ts';
+import { formsQuorum, haltsNode, readQuorums, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import type { Impairment } from './recorded/impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './recorded/lost-majority.ts';
-import { getVoters, listImpairments, listPhases, type OutagePhase } from './recorded/outage-phases.ts';
+import { getLeaderVoters, listImpairments, listPhases, type OutagePhase } from './recorded/outage-phases.ts';
 import { explainClosedLink, explainFailure, explainOutage } from './process-causes.ts';
 import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
 import { readRunTimers } from './run-timers.ts';
@@ -30,7 +30,7 @@ export async function addMissingQuorum(
   const faults = run.faults.filter(haltsNode);
   const down = listImpairments(faults, range, readRunTimers(run.info));
   if (down.every(({ fault }) => fault.targets.every((node) => node === first.leader))) return unchanged;
-  const voters = getVoters(await ask('stateAt', { atNs: Math.round(first.fromNs) }), first.leader, run);
+  const voters = getLeaderVoters(await ask('stateAt', { atNs: Math.round(first.fromNs) }), first.leader, run);
   const model = new QuorumModel(voters, run.info.options, listCutOffLeader(first, began));
   const obstacles = phases.flatMap((phase) => findTimesWithoutQuorum(phase, down, model));
   const named = down.filter(({ fault }) => began.some(({ node }) => fault.targets.includes(node ?? '')));
@@ -66,7 +66,7 @@ export async function completeLostQuorum(
   const [loss] = selectClaims(claims, 'leader-lost');
   if (loss?.how !== 'lost-quorum' || found.lostMajority !== null || clusterSize === 'unknown') return found;
   const { node: leader, atNs } = loss;
-  const voters = getVoters(await ask('stateAt', { atNs: Math.round(atNs) }), leader, logs.run);
+  const voters = getLeaderVoters(await ask('stateAt', { atNs: Math.round(atNs) }), leader, logs.run);
   const { members } = new QuorumModel(voters, logs.run.info.options, []);
   const followers = members.filter((node) => node !== leader);
   // Trouble of the leader itself, or of several links, needs no further member.
@@ -75,7 +75,11 @@ export async function completeLostQuorum(
   const listUnblamed = (suspects: readonly Suspect[]): NodeId[] =>
     followers.filter((node) => suspects.every((suspect) => suspect.node !== node));
   const leavesQuorum = (suspects: readonly Suspect[]): boolean =>
-    (listUnblamed(suspects).length + 1) * 2 > members.length;
+    formsQuorum(
+      voters,
+      readQuorums(logs.run.info.options).commit,
+      (node) => node === leader || listUnblamed(suspects).includes(node),
+    );
   const added = (leavesQuorum(found.suspects) ? listUnblamed(found.suspects) : []).flatMap(
     (node) => explainClosedLink(logs, leader, node, atNs) ?? [],
   );
@@ -112,14 +116,17 @@ function addFailedMembers(
     .flatMap((node) => explainFailure(logs, node, atNs, toNs ?? Infinity, false) ?? [])
     .filter(({ certainty }) => certainty === 'logged')
     .map((failure): Suspect => ({ ...failure, role: 'prolonged' }));
+  const down = blamed.filter((node) => logs.voters.includes(node));
   const isMajorityDown =
     coverage.clusterSize === undefined &&
-    blamed.length > logs.tolerated &&
+    down.length > logs.tolerated &&
     failures.length === 0 &&
     began.every(({ kind }) => kind === 'restart');
   return {
     suspects: [...began, ...failures],
-    lostMajority: isMajorityDown ? { nodes: blamed, voters: nodes.length, paused: 0, hasMore: false } : null,
+    lostMajority: isMajorityDown
+      ? { nodes: down, voters: logs.voters.length, paused: 0, hasMore: false }
+      : null,
   };
 }
 

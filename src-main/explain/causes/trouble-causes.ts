@@ -1,5 +1,5 @@
 /** Finds in server logs the causes of an incident in which no known leader was lost. */
-import { selectClaims } from '../../api/index.ts';
+import { countToleratedFailures, MAJORITY_QUORUMS, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, Nanoseconds, NodeId } from '../../api/index.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import {
@@ -179,7 +179,9 @@ function explainUnavailability(logs: LogEvidence, trouble: Trouble, tolerated: n
   const rejected = new Set(mismatches.flatMap(({ peer }) => peer ?? []));
   const misconfigured = blameConfiguration(
     mismatches,
-    tolerated === 0 || rejected.size * 2 >= nodes.length ? 'logged' : 'likely',
+    tolerated === 0 || rejected.size > countToleratedFailures(logs.voters.length, MAJORITY_QUORUMS)
+      ? 'logged'
+      : 'likely',
   );
   if (misconfigured.length > 0) return misconfigured;
   const failures = nodes.flatMap((node) => explainFailure(logs, node, fromNs, toNs, false) ?? []);

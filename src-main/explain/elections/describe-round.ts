@@ -98,8 +98,8 @@ function hasUnknownCount(candidacy: Candidacy): boolean {
 /** Returns `3 votes` or, in a joint configuration, `3 votes (2 new, 2 old)`. */
 function formatVoteCount({ candidacies, pre }: ElectionRound, words: ProtocolVocabulary): string {
   const candidacy = findLeadingCandidacy(candidacies);
-  const [incoming, outgoing] = candidacy.quorums.map(({ voters }) => countGranted(candidacy, voters));
-  const halves = outgoing === undefined ? '' : ` (${incoming} new, ${outgoing} old)`;
+  const [outgoing, incoming] = candidacy.quorums.map(({ voters }) => countGranted(candidacy, voters));
+  const halves = incoming === undefined ? '' : ` (${incoming} new, ${outgoing} old)`;
   const bound = hasUnknownCount(candidacy) ? 'at least ' : '';
   return `${bound}${pluralize(countGranted(candidacy), pre ? 'pre-vote' : words.vote)}${halves}`;
 }

@@ -122,10 +122,10 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
   };
 }
 
-function formatNeeded({ quorums: [incoming, outgoing] }: Candidacy, { words }: RoundsWording): string {
-  const needed = incoming?.needed ?? 0;
-  return outgoing
-    ? `${needed} new and ${outgoing.needed} old ${words.voters} needed`
+function formatNeeded({ quorums: [first, incoming] }: Candidacy, { words }: RoundsWording): string {
+  const needed = first?.needed ?? 0;
+  return incoming
+    ? `${incoming.needed} new and ${needed} old ${words.voters} needed`
     : `${pluralize(needed, words.vote)} needed`;
 }
 

@@ -1,5 +1,5 @@
 /** Says what happened in an effect, together with the injected faults that caused it. */
-import { haltsNode, selectClaims } from '../../api/index.ts';
+import { countToleratedFailures, haltsNode, readQuorums, selectClaims } from '../../api/index.ts';
 import type { DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { findFaultyNode } from '../causes/blame-fault.ts';
@@ -70,7 +70,7 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
     ({ injected, certainty }) => certainty === 'logged' || !later.some(({ id }) => injected.includes(id)),
   );
   // The clause would hide that the cluster had a quorum until a later fault.
-  const quorum = later.length === 0 && describeReturnOfQuorum(incident, faults);
+  const quorum = later.length === 0 && describeReturnOfQuorum(incident, faults, run);
   const course = describeCourse(incident, run.info, {
     ...(isIsolated && { lost: `${loss.node} was isolated` }),
     circumstances: `${circumstances.join('')}${quorum ? `. ${quorum}` : ''}`,
@@ -115,12 +115,13 @@ function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): F
 function describeReturnOfQuorum(
   { lostMajority, toNs }: Incident,
   faults: readonly FaultRow[],
+  { info }: RunRows,
 ): string | undefined {
-  if (lostMajority === null || lostMajority.hasMore || toNs === null) return undefined;
+  if (lostMajority === null || lostMajority.hasMore || lostMajority.joint || toNs === null) return undefined;
   const { nodes, voters } = lostMajority;
   const down = faults.filter((fault) => haltsNode(fault) && nodes.some((one) => fault.targets.includes(one)));
   const endsNs = down.flatMap(({ targets, toNs: endNs }) => targets.map(() => endNs ?? Infinity));
-  const needed = nodes.length - Math.floor((voters - 1) / 2);
+  const needed = nodes.length - countToleratedFailures(voters, readQuorums(info.options));
   const returnNs = endsNs.sort((a, b) => a - b)[needed - 1] ?? Infinity;
   if (endsNs.length !== nodes.length || returnNs > toNs) return undefined;
   const back = down.filter((fault) => (fault.toNs ?? Infinity) <= returnNs + WINDOW_NS.faultApplied);

@@ -1,5 +1,12 @@
 /** Chooses the lanes on which a summary's picture draws an injected fault, and its label. */
-import { getFaultName, haltsNode, isInferredFault, takesNodeDown } from '../../api/index.ts';
+import {
+  getFaultName,
+  getQuorumSize,
+  haltsNode,
+  isInferredFault,
+  MAJORITY,
+  takesNodeDown,
+} from '../../api/index.ts';
 import type { FaultRow, LaneSegment, NodeId } from '../../api/index.ts';
 import type { LaneMark, LanePicture } from '../../formats/model/lane-picture.ts';
 import { formatFaultSize } from '../../trace/wording/fault-titles.ts';
@@ -47,7 +54,10 @@ function listLanes({ type, targets }: FaultRow, nodes: readonly NodeId[]): (Node
   const countPeers = (node: NodeId): number =>
     nodes.filter((other) => !targets.includes(`${node}>${other}`) && !targets.includes(`${other}>${node}`))
       .length;
-  const minority = type === 'partition' ? nodes.filter((node) => countPeers(node) <= nodes.length / 2) : [];
+  const minority =
+    type === 'partition'
+      ? nodes.filter((node) => countPeers(node) < getQuorumSize(nodes.length, MAJORITY))
+      : [];
   return minority.length > 0 ? minority : [null];
 }
 

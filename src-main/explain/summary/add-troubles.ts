@@ -1,5 +1,6 @@
 /** Decides which trouble belongs to an incident that is already known, and which is an incident of its own. */
 
+import { countToleratedFailures, MAJORITY_QUORUMS } from '../../api/index.ts';
 import type { ClaimOf, IncidentClaim, IncidentKind, ServerWarningKind } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { INCONSISTENCY_KINDS } from '../causes/member-failures.ts';
@@ -149,7 +150,10 @@ function belongsTo(
   const slow = all.filter(
     (one) => one.type === 'slow-syncs' && overlaps(start, { ...one, toNs: one.toNs ?? Infinity }, 0),
   );
-  return slow.length * 2 >= info.nodes.length || trouble.node === period.leader;
+  return (
+    slow.length > countToleratedFailures(info.nodes.length, MAJORITY_QUORUMS) ||
+    trouble.node === period.leader
+  );
 }
 
 /** Adds an incident for each gap. It takes over the faults that began in the gap or just before it. */

@@ -1,9 +1,12 @@
 /** Puts the causes of incidents into words: the "because" of the headline, and the "Why" of a row. */
 import {
+  countQuorum,
   formatDuration,
+  formatQuorumCount,
   haltsNode,
   hasServerClocks,
   isLeaderlessProtocol,
+  readQuorums,
   selectClaims,
 } from '../../api/index.ts';
 import type {
@@ -70,9 +73,18 @@ function selectJoint({ causes }: Explained): Cause[] {
   return causes.filter(({ role }) => role !== 'alternative');
 }
 
-export function formatLostMajority({ nodes, voters, paused, hasMore }: LostMajority): string {
+export function formatLostMajority(
+  { nodes, voters, joint, paused, hasMore }: LostMajority,
+  info: TraceInfo,
+): string {
   const state = paused === 0 ? 'down' : paused === nodes.length ? 'paused' : 'down or paused';
-  return `${hasMore ? 'at least ' : ''}${nodes.length} of ${voters} nodes were ${state}`;
+  const share = joint
+    ? formatQuorumCount(
+        countQuorum(joint, readQuorums(info.options).elect, (node) => nodes.includes(node)),
+        'voters',
+      )
+    : `${nodes.length} of ${voters} ${voters === info.nodes.length ? 'nodes' : 'voters'}`;
+  return `${hasMore ? 'at least ' : ''}${share} were ${state}`;
 }
 
 /** Sums up the causes of an incident for its row. */
@@ -85,7 +97,7 @@ export function summarizeCauses(incident: Explained, run: RunRows): Incident['wh
   const more = titles.length - TITLES_MAX;
   const why: Incident['why'] = {
     title: lostMajority
-      ? `${capitalize(formatLostMajority(lostMajority))}: ${formatList(lostMajority.nodes)}`
+      ? `${capitalize(formatLostMajority(lostMajority, run.info))}: ${formatList(lostMajority.nodes)}`
       : [...titles.slice(0, TITLES_MAX), ...(more > 0 ? [pluralize(more, 'more cause')] : [])].join(' + '),
     certainty: isLogged ? 'logged' : isUnknown ? 'unknown' : 'likely',
     isRepetition: isSelfExplanatory(incident),
@@ -231,8 +243,8 @@ function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefi
 function formatMajorityReason(lost: LostMajority, injected: readonly FaultRow[], { info }: RunRows): string {
   const [fault, other] = mergeAlikeFaults(injected);
   return fault && !other && hasOwnNoun(fault) && fault.targets.length === lost.nodes.length
-    ? `${formatLostMajority(lost)} after ${describeInjection(fault, info.nodes)}`
-    : `${formatLostMajority(lost)} (${formatList(lost.nodes)})`;
+    ? `${formatLostMajority(lost, info)} after ${describeInjection(fault, info.nodes)}`
+    : `${formatLostMajority(lost, info)} (${formatList(lost.nodes)})`;
 }
 
 /** Returns the causes that prolonged an outage, without the faults that are named together with one that began it. */

@@ -6,6 +6,7 @@ import { findExit } from './find-exit.ts';
 import type { FindingListItem } from '../findings/check-rows.ts';
 import { formatLostWrites } from '../findings/describe-harm.ts';
 import { isActiveAt, type RunRows } from './find-incidents.ts';
+import { isQuorumAt } from '../causes/voter-history.ts';
 
 export interface DataLoss {
   /** Null until a check has counted them. */
@@ -36,10 +37,15 @@ export async function findDataLoss(
   const destructive: FaultRow[] = [];
   for (const fault of earlier.slice(-FAULTS_MAX))
     if (await hasDestroyedEntries(ask, fault, run)) destructive.push(fault);
-  // The lab's own nodes lose nothing in any other way. With a bug, or in another system, a minority proves nothing.
+  // The lab's own nodes lose nothing in any other way. With a bug, or in another system, less than a quorum proves nothing.
   const isCorrect = run.info.system === undefined && !('bug' in run.info.options);
-  const isMajority = new Set(destructive.flatMap(({ targets }) => targets)).size > run.info.nodes.length / 2;
-  const faults = (isCorrect || isMajority) && first.forcedLoss === undefined ? destructive : [];
+  const isQuorum = isQuorumAt(
+    run,
+    destructive.at(-1)?.fromNs ?? 0,
+    'commit',
+    destructive.flatMap(({ targets }) => targets),
+  );
+  const faults = (isCorrect || isQuorum) && first.forcedLoss === undefined ? destructive : [];
   return {
     writes,
     finding: first,

@@ -46,6 +46,7 @@ import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
 import { hasTakenLeaderDown } from './leader-down.ts';
 import { sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
+import { costsQuorumAt } from '../causes/voter-history.ts';
 
 /** Returns the incident without its evidence, and without the effects that `addWriteEffects` measures. */
 export async function describeIncident(
@@ -217,7 +218,14 @@ function judgeRecovery(incident: ClaimedIncident, clients: Incident['clients'], 
   const { coverage, durationNs } = run.info;
   if (kind === 'fault' && listSeparatedMembers(incident, run).length > 0) return 'no';
   const down = listFailedOutages({ claims }).filter((outage) => isStillDown(outage, run));
-  const hasNoQuorum = coverage.clusterSize === undefined && down.length * 2 >= run.info.nodes.length;
+  const hasNoQuorum =
+    coverage.clusterSize === undefined &&
+    costsQuorumAt(
+      run,
+      durationNs,
+      'elect',
+      down.map(({ node }) => node),
+    );
   if (toNs === null && down.length > 0 && (hasNoQuorum || !isOutage({ kind }))) return 'no';
   if (toNs === null) return judgeOpenIncident(incident, clients, run);
   if (kind === 'crash-loop') return durationNs - toNs > WINDOW_NS.loopUptime ? 'yes' : 'unknown';

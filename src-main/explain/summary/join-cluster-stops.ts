@@ -1,5 +1,5 @@
 /** Joins the transfers, shutdowns and lost leaders of a stop of the whole cluster into one incident. */
-import { hasServerClocks, type ClaimOf, type FaultRow } from '../../api/index.ts';
+import { getQuorumSize, hasServerClocks, MAJORITY, type ClaimOf, type FaultRow } from '../../api/index.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isActiveAt, type IncidentRows, type RunRows } from './find-incidents.ts';
 
@@ -34,7 +34,8 @@ export function joinClusterStops(incidents: readonly IncidentRows[], run: RunRow
 function findClusterStops({ info, logs, faults }: RunRows): FaultRow[][] {
   const writers = logs?.length ?? 0;
   const mayBeMinority =
-    writers * 2 <= info.nodes.length || (writers === 1 && info.coverage.clusterSize !== undefined);
+    writers < getQuorumSize(info.nodes.length, MAJORITY) ||
+    (writers === 1 && info.coverage.clusterSize !== undefined);
   if (!hasServerClocks(info.coverage) || mayBeMinority) return [];
   const stops = faults.filter(({ type }) => type === 'stop');
   return stops

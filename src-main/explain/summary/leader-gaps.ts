@@ -1,9 +1,17 @@
 /** Finds the times before the first leader and after the last one in which the cluster may have had none. */
-import { hasServerClocks, isProtocolTrace, type ClaimOf } from '../../api/index.ts';
+import {
+  getQuorumSize,
+  hasServerClocks,
+  isProtocolTrace,
+  listVoters,
+  readQuorums,
+  type ClaimOf,
+} from '../../api/index.ts';
 import { getPeriodEndedBy } from '../../trace/model/elections/leaderless-periods.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isLastLeaderLost, type RunRows } from './find-incidents.ts';
 import type { LoadedTroubles, Trouble } from './load-troubles.ts';
+import { getVotersAt } from '../causes/voter-history.ts';
 
 const FAILED_ELECTIONS_MIN = 3;
 
@@ -26,9 +34,12 @@ function isSignOfNoLeader(trouble: Trouble): boolean {
   );
 }
 
-function isMajority(count: number, { info, logs = [] }: RunRows): boolean {
+/** True if this many nodes, and at least two, could elect a leader. */
+function couldElect(count: number, atNs: number, run: RunRows): boolean {
+  const { info, logs = [] } = run;
   // If the size is unknown, a server may be listed under two names.
-  return count * 2 > Math.max(info.coverage.clusterSize === 'unknown' ? logs.length : info.nodes.length, 2);
+  const voters = info.coverage.clusterSize === 'unknown' ? logs : listVoters(getVotersAt(run, atNs));
+  return count >= Math.max(getQuorumSize(voters.length, readQuorums(info.options).elect), 2);
 }
 
 /**
@@ -39,7 +50,8 @@ function isOfMinority({ claim, signs }: Gap, loaded: LoadedTroubles, run: RunRow
   const { logs = [], elections, faults } = run;
   const [fromNs, toNs] = [claim.fromNs, claim.toNs ?? Infinity];
   const unled = new Set(signs.map(({ node }) => node));
-  if (isMajority(unled.size, run) || !signs.some(({ type }) => type === 'failed-elections')) return false;
+  if (couldElect(unled.size, fromNs, run) || !signs.some(({ type }) => type === 'failed-elections'))
+    return false;
   const others = logs.filter(({ node }) => !unled.has(node));
   const isInOffice =
     loaded.isFirstElectionUnlogged && others.some(({ node }) => node === elections[0]?.leader);
@@ -57,7 +69,7 @@ function isOfMinority({ claim, signs }: Gap, loaded: LoadedTroubles, run: RunRow
       !faults.some((fault) => fault.targets.includes(node) && isDuring(fault))
     );
   });
-  return isMajority(healthy.length, run);
+  return couldElect(healthy.length, fromNs, run);
 }
 
 /** Returns the part of a gap that follows the last line which proves that the cluster had a leader. */
@@ -69,7 +81,8 @@ function skipLedTime(gap: Gap, run: RunRows): Gap | undefined {
   );
   const ledNs = Math.max(...timesNs);
   // One follower may name a dead leader until its own election timeout.
-  if (!isMajority(timesNs.length, run) && ledNs < claim.fromNs + WINDOW_NS.allTimeOut) return gap;
+  if (!couldElect(timesNs.length, claim.fromNs, run) && ledNs < claim.fromNs + WINDOW_NS.allTimeOut)
+    return gap;
   const signs = gap.signs.filter(
     ({ fromNs, toNs }) => fromNs > ledNs || (toNs ?? 0) > ledNs + WINDOW_NS.troubleGap,
   );

@@ -4,6 +4,7 @@ import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
 import { reviseLastPeriod } from './claims.ts';
 import type { RunRows } from './find-incidents.ts';
 import { loadMemberLogs } from './log-coverage.ts';
+import { loadVoterHistory } from '../causes/voter-history.ts';
 
 export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
   const info = toShownInfo(await ask('info', {}));
@@ -15,6 +16,7 @@ export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
     stalls: (await ask('outages', {})).outages.filter(({ kind }) => kind === 'stall'),
     elections: (await ask('elections', {})).elections,
     faults: omitHistoryFaults((await ask('faults', {})).faults, info.givenLogs),
+    voters: await loadVoterHistory(ask, info),
   };
   return reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
 }

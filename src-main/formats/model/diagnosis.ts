@@ -5,6 +5,7 @@ import type { EventId, FaultId, Nanoseconds, ServerWarningKind } from '../../tra
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { LoggedOutage } from '../../trace/model/faults/inferred.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
+import type { Voters } from '../../trace/model/quorums.ts';
 
 export type ClaimCertainty = 'logged' | 'likely';
 
@@ -242,6 +243,8 @@ export interface LostMajority {
   readonly nodes: readonly NodeId[];
   /** The number of voters. */
   readonly voters: number;
+  /** Set if the configuration was joint. */
+  readonly joint?: Voters;
   /** How many of `nodes` were paused or stalled, and not down. */
   readonly paused: number;
   /** True if further nodes were down, which made no difference. */

@@ -2,6 +2,7 @@
 import { formatList, spellCount, spellNumber } from '../../text/words.ts';
 import type { Outlook, Threat } from './find-outlook.ts';
 import { nameNode, nameNodes, type LogLabels } from './given-logs.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** Names the votes that a node can get. */
 export function describeVoters({ candidates }: Outlook, node: number, labels: LogLabels): string {
@@ -39,7 +40,7 @@ export function describeSafeEntries(
 
 export function describeAssumptions({ candidates: { length } }: Outlook): string {
   return [
-    `A winner needs ${spellNumber(Math.floor(length / 2) + 1)} of ${spellCount(length, 'vote')}.`,
+    `A winner needs ${spellNumber(getQuorumSize(length, MAJORITY))} of ${spellCount(length, 'vote')}.`,
     // Hardly any question is about a cluster of one or two.
     length < 3 && 'If the cluster has more nodes, add their logs, because the answers can change.',
     'The answers assume that no leader is in office and no message is in flight.',

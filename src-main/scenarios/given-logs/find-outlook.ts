@@ -1,6 +1,7 @@
 /** Finds which nodes can win the next election, and which entries no sequence of elections can replace. */
 import type { GivenLogs, LogTerms } from './given-logs.ts';
 import { hasPrefix, LogTree, mayVoteFor, type Log } from './log-tree.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** It assumes that no leader is in office and no message is in flight. Nodes are positions in the given logs. */
 export interface Outlook {
@@ -57,7 +58,7 @@ export function findOutlook(logs: GivenLogs): Outlook {
 
 /** The number of votes that a candidate needs besides its own. */
 function countNeededVoters(given: readonly Log[]): number {
-  return Math.floor(given.length / 2);
+  return getQuorumSize(given.length, MAJORITY) - 1;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Searches term by term for the leaders and voters that lead to the given logs. */
 import type { Term } from '../../consensus/replica.ts';
 import { hasPrefix, mayVoteFor, type Log, type LogTree } from './log-tree.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** For each node, the logs that it could hold, ordered by id. Deliveries only add to them, so they need no branching. */
 type Possibilities = readonly (readonly Log[])[];
@@ -157,7 +158,7 @@ function* listElections(logs: Possibilities, leader: number, base: Log): Generat
   );
   const able = [...logs.keys()].filter((node) => node !== leader && asVoter[node]?.length !== 0);
   const restricted = able.filter((node) => asVoter[node]?.length !== logs[node]?.length);
-  const missing = Math.floor(logs.length / 2) - (able.length - restricted.length);
+  const missing = getQuorumSize(logs.length, MAJORITY) - 1 - (able.length - restricted.length);
   for (const voters of listSubsets(restricted, missing))
     yield logs.map((own, node) => (node === leader || voters.includes(node) ? (asVoter[node] ?? own) : own));
 }

@@ -1,15 +1,16 @@
 /** Checks whether nodes have working connections to each other. */
 import { getAppliedIndex, type NodeState } from '../../trace/model/state/state.ts';
+import { countToleratedFailures, type Quorums } from '../../trace/model/quorums.ts';
 
 /**
  * True if a basic Paxos cluster is ready for writes: every active node is a proposer and is connected to the
- * others. Only a majority of the nodes has to be active, because in a forked run some nodes may start out
+ * others. Only a quorum of the nodes has to be active, because in a forked run some nodes may start out
  * down, paused, or as learners with an empty disk.
  */
-export function canAllNodesPropose(nodes: readonly NodeState[]): boolean {
+export function canAllNodesPropose(nodes: readonly NodeState[], quorums: Quorums): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
   return (
-    present.length > nodes.length / 2 &&
+    nodes.length - present.length <= countToleratedFailures(nodes.length, quorums) &&
     present.every((node) => node.role === 'proposer' && isConnectedToAllRunningNodes(node, nodes))
   );
 }

@@ -9,6 +9,7 @@ import {
   listLinksCutByBridgePartition,
   formatIsolation,
   listLinksBetweenGroups,
+  getSmallerHalfSize,
   listLinksCutByMajorityRing,
   formatLinkName,
   listLinksBetween,
@@ -214,7 +215,7 @@ export class FaultStepRunner {
     }
     if ('halves' in shape) {
       const drawn = toShuffled(nodes, this.#random);
-      const some = drawn.slice(0, Math.floor(nodes.length / 2));
+      const some = drawn.slice(0, getSmallerHalfSize(nodes));
       return ['halves', listLinksBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
     }
     if ('ring' in shape) return ['majority ring', listLinksCutByMajorityRing(nodes)];

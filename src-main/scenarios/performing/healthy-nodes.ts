@@ -1,9 +1,11 @@
 /** Resolves the targets `healthy-node` and `healthy-follower`, for steps and for the grader of exercises. */
-import { majoritySize } from '../../consensus/members.ts';
+import { listVoters } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { findPartitionGroups } from '../../trace/model/faults/links.ts';
+import { getClusterVoters } from '../../trace/model/state/members.ts';
 import { findRunningLeader, type ClusterState } from '../../trace/model/state/state.ts';
 import type { HealthyTarget } from '../language/names.ts';
+import { formsQuorum, getVoters, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** Returns the running voters that no partition cuts off from the majority. The leader comes last. */
 export function listHealthyNodes(
@@ -11,7 +13,7 @@ export function listHealthyNodes(
   target: HealthyTarget,
 ): NodeId[] {
   const links = listBlockedLinks(faults);
-  const cutOff = findMinoritySides(links)?.flat() ?? listEndpoints(links);
+  const cutOff = findMinoritySides(links, listNonVoters(nodes))?.flat() ?? listEndpoints(links);
   const leader = findRunningLeader(nodes)?.id;
   const healthy = nodes
     .filter(({ id, status, role }) => status === 'running' && role !== 'learner' && !cutOff.includes(id))
@@ -27,7 +29,9 @@ export function listCutOffNodes({ nodes, faults }: Pick<ClusterState, 'nodes' | 
   const links = listBlockedLinks(faults);
   const running = nodes.filter(({ status }) => status === 'running').map(({ id }) => id);
   const ends = listEndpoints(links);
-  const sides = running.every((id) => ends.includes(id)) ? findMinoritySides(links) : undefined;
+  const sides = running.every((id) => ends.includes(id))
+    ? findMinoritySides(links, listNonVoters(nodes))
+    : undefined;
   return running.filter((id) => sides?.flat().includes(id));
 }
 
@@ -35,11 +39,23 @@ export function listBlockedLinks(faults: ClusterState['faults']): string[] {
   return faults.flatMap(({ type, targets }) => (type === 'partition' ? targets : []));
 }
 
-/** Returns the sides of a partition that are not a majority, or undefined if the links do not form sides. */
-export function findMinoritySides(links: readonly string[]): NodeId[][] | undefined {
+function listNonVoters(nodes: ClusterState['nodes']): NodeId[] {
+  const voters = listVoters(getClusterVoters(nodes));
+  return nodes.map(({ id }) => id).filter((id) => !voters.includes(id));
+}
+
+/** Returns the sides of a partition without a majority of the voters, or undefined if the links do not form sides. */
+export function findMinoritySides(
+  links: readonly string[],
+  nonVoters: readonly NodeId[] = [],
+): NodeId[][] | undefined {
   const nodes = listEndpoints(links);
+  const voters = getVoters(
+    null,
+    nodes.filter((node) => !nonVoters.includes(node)),
+  );
   return findPartitionGroups([...new Set(links)], nodes)?.filter(
-    (side) => side.length < majoritySize(nodes.length),
+    (side) => !formsQuorum(voters, MAJORITY, (node) => side.includes(node)),
   );
 }
 

@@ -3,7 +3,7 @@
  * stable phase in which liveness can be checked.
  */
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
-import { isQuorum, listVoters } from '../../consensus/members.ts';
+import { listVoters } from '../../consensus/members.ts';
 import { allowForElection } from '../../control/command-deadline.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
@@ -27,6 +27,7 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import { haltsNode } from '../../trace/model/faults/effects.ts';
+import { formsBothQuorums, readQuorums } from '../../trace/model/quorums.ts';
 
 interface InjectedFault {
   readonly id: FaultId;
@@ -230,7 +231,9 @@ export class Nemesis {
       (id) =>
         !out.has(id) &&
         (groups ?? [configuration]).every(
-          (one) => one !== undefined && isQuorum(one, (voter) => voter !== id && !out.has(voter)),
+          (one) =>
+            one !== undefined &&
+            formsBothQuorums(one, readQuorums(this.#options), (voter) => voter !== id && !out.has(voter)),
         ),
     );
     const { exchangeable, free } = this.#exchange;
@@ -251,8 +254,8 @@ export class Nemesis {
   }
 
   /**
-   * Starts the stable phase, in which a random majority of the nodes is healthy and connected. The other
-   * nodes are crashed, isolated, or connected to only part of that majority.
+   * Starts the stable phase, in which a random quorum of the nodes is healthy and connected. The other
+   * nodes are crashed, isolated, or connected to only part of that quorum.
    */
   async #stablePhase(
     generator: NemesisActionGenerator,
@@ -263,7 +266,10 @@ export class Nemesis {
     const healthy = new Set(voters);
     for (const id of generator.sample(voters, voters.length)) {
       healthy.delete(id);
-      if (configuration === undefined || !isQuorum(configuration, (voter) => healthy.has(voter)))
+      if (
+        configuration === undefined ||
+        !formsBothQuorums(configuration, readQuorums(this.#options), (voter) => healthy.has(voter))
+      )
         healthy.add(id);
     }
     const others = this.#cluster.nodes.map(({ id }) => id).filter((id) => !healthy.has(id));

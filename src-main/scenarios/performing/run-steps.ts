@@ -41,6 +41,7 @@ import {
 import { StepAction } from './step-action.ts';
 import { StepExecutor } from './step-executor.ts';
 import { listUnevaluatedExpectations, skipIfUnobservable } from './unevaluated-expectations.ts';
+import { readQuorums } from '../../trace/model/quorums.ts';
 
 /** Thrown when a scenario cannot continue. The message names the step and the reason. */
 export class ScenarioFailedError extends Error {}
@@ -179,7 +180,9 @@ class StepSequencer {
     const ready = await this.#live.until(
       (seen) =>
         awaitLeader
-          ? hasLeader(seen) || canAllNodesPropose(seen.state.nodes) || undefined
+          ? hasLeader(seen) ||
+            canAllNodesPropose(seen.state.nodes, readQuorums(this.#actor.options)) ||
+            undefined
           : areAllNodesConnected(seen.state.nodes) || undefined,
       this.#actor.timeoutMs,
       this.#play.signal,

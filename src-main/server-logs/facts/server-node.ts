@@ -5,6 +5,7 @@ import type { EventPayload, EventProvenance, EventSourceKind } from '../../trace
 import type { LogTermRange } from '../../trace/model/state/state.ts';
 import { UNKNOWN_TERM } from '../../formats/etcd-raft/etcd-log.ts';
 import type { LastLogPosition } from './facts.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** An event of a node, marked as either parsed from its log or inferred. */
 export type ServerEvent = EventPayload & EventProvenance & { readonly via: EventSourceKind };
@@ -197,7 +198,7 @@ export class ServerNode {
   /** Returns the number of votes needed to elect a leader, according to this member's configuration. */
   needed(members: number): number {
     const voters = this.#configuration?.voters.length ?? 0;
-    return Math.floor((voters === 0 ? members : voters) / 2) + 1;
+    return getQuorumSize(voters === 0 ? members : voters, MAJORITY);
   }
 
   /** Sets the state of a link. Returns no events if it is unchanged. */

@@ -3,6 +3,7 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { ServerFacts } from '../servers/log-survey.ts';
 import type { CrossServerFact, TimestampedLogFact } from '../servers/shared-facts.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 export interface Following {
   readonly leader: NodeId;
@@ -84,7 +85,11 @@ export function findLeaseFollowings(
   refusals.sort((a, b) => a.atUs - b.atUs);
   return [...Map.groupBy(refusals, ({ leader, term }) => `${leader} ${term}`).values()].flatMap((alike) => {
     // A candidate votes for itself.
-    if (!alike[0] || new Set(alike.flatMap(({ node, leader }) => [node, leader])).size * 2 <= size) return [];
+    if (
+      !alike[0] ||
+      new Set(alike.flatMap(({ node, leader }) => [node, leader])).size < getQuorumSize(size, MAJORITY)
+    )
+      return [];
     const { leader, term, atUs } = alike[0];
     return {
       leader,

@@ -10,6 +10,7 @@ import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import type { WarningFact } from '../facts/facts.ts';
 import type { ServerEvent, ServerNode } from '../facts/server-node.ts';
 import type { PeerContacts } from './peer-contacts.ts';
+import { countToleratedFailures, MAJORITY_QUORUMS } from '../../trace/model/quorums.ts';
 
 const EXIT_VERBS: Readonly<Record<ExitReason, string>> = {
   killed: 'was killed',
@@ -273,7 +274,7 @@ export class MemberOutageTracker {
    */
   explainLostQuorum(leader: ServerNode, peers: readonly ServerNode[], logged: string): string {
     // The leader counts towards its own quorum.
-    const tolerated = Math.floor(peers.length / 2);
+    const tolerated = countToleratedFailures(peers.length + 1, MAJORITY_QUORUMS);
     const isAway = (peer: ServerNode): boolean =>
       this.#silent.has(peer) || this.#describe(peer) !== undefined;
     if (peers.filter(isAway).length > tolerated) for (const peer of peers) this.lost(peer);

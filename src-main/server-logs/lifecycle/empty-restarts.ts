@@ -9,6 +9,7 @@ import type { MemberRegistry } from '../servers/member-registry.ts';
 import { collectCrossServerFacts, mayBeFiltered, type ServerWithLogs } from '../servers/servers.ts';
 import type { TimestampedLogFact } from '../servers/shared-facts.ts';
 import { isEmptyStart, type Milestone, type Revision } from './milestones.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** Two members log their connection, or one election, within this time. Their clocks are not aligned yet. */
 const SAME_EVENT_US = 2_000_000;
@@ -39,7 +40,7 @@ export function findEmptyRestarts(servers: readonly ServerWithLogs[], members: M
     return (
       voters > 1 &&
       dataTerm > BOOTSTRAP_TERM &&
-      (emptied.length * 2 > voters || first.electedTerm <= dataTerm)
+      (emptied.length >= getQuorumSize(voters, MAJORITY) || first.electedTerm <= dataTerm)
     );
   });
   const warning = { kind: 'complaint', about: 'empty-restart' } as const;

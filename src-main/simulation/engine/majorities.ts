@@ -2,17 +2,12 @@
  * Determines whether a set of nodes can make progress. To do so, the set must contain a quorum of every
  * configuration that may be active. Nodes whose disk was replaced do not count.
  */
-import { isJointConfiguration, isMember } from '../../consensus/members.ts';
+import { isMember } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import type { SimNode } from './sim-node.ts';
+import { formsBothQuorums, type Quorums } from '../../trace/model/quorums.ts';
 
 type Nodes = ReadonlyMap<NodeId, SimNode>;
-
-/**
- * Given the number of voters, returns how many of them are needed to guarantee progress. This is usually a
- * majority.
- */
-type QuorumSizeFunction = (voters: number) => number;
 
 /**
  * Returns the configurations that may be active: the last committed one, and any uncommitted ones after it.
@@ -40,9 +35,9 @@ export function findActiveConfigurations(nodes: Nodes): Configuration[] {
  * True if the cluster would still have a quorum of intact disks after the given node (`lost`) has its disk
  * wiped.
  */
-export function canQuorumSurviveDiskLoss(nodes: Nodes, lost: SimNode, needed: QuorumSizeFunction): boolean {
+export function canQuorumSurviveDiskLoss(nodes: Nodes, lost: SimNode, quorums: Quorums): boolean {
   const left = new Set([...nodes.keys()].filter((id) => id !== lost.id));
-  return hasQuorumInAllConfigurations(nodes, findActiveConfigurations(nodes), left, needed);
+  return hasQuorumInAllConfigurations(nodes, findActiveConfigurations(nodes), left, quorums);
 }
 
 /**
@@ -53,15 +48,11 @@ export function hasQuorumInAllConfigurations(
   nodes: Nodes,
   configurations: readonly Configuration[],
   some: ReadonlySet<NodeId>,
-  needed: QuorumSizeFunction,
+  quorums: Quorums,
 ): boolean {
-  return configurations.every((configuration) => {
-    const isReal = (id: NodeId): boolean => some.has(id) && hasOwnDisk(nodes, configuration, id);
-    const holds = (half: readonly NodeId[]): boolean => half.filter(isReal).length >= needed(half.length);
-    return (
-      holds(configuration.voters) && (!isJointConfiguration(configuration) || holds(configuration.outgoing))
-    );
-  });
+  return configurations.every((configuration) =>
+    formsBothQuorums(configuration, quorums, (id) => some.has(id) && hasOwnDisk(nodes, configuration, id)),
+  );
 }
 
 /** Returns the nodes that are members of some or of every active configuration, with the disk that it records. */

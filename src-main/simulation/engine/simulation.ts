@@ -33,6 +33,7 @@ import { Triggers } from './triggers.ts';
 import { ActionScheduler } from './action-scheduler.ts';
 import type { Zones } from '../../trace/model/zones.ts';
 import { receiveMessage } from './virtual-network.ts';
+import { readQuorums, type Quorums } from '../../trace/model/quorums.ts';
 
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
@@ -122,7 +123,7 @@ export class Simulation {
       nodes: this.nodes,
       resolve: this.resolve,
       leader: () => this.leader,
-      mayLose: (node) => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded),
+      mayLose: (node) => canQuorumSurviveDiskLoss(this.nodes, node, this.quorums),
       join: (id, cause) => this.join(id, cause),
       setOptions: (changes, cause) => this.setOptions(changes, cause),
       reseed: (seed) => this.streams.reseed(seed),
@@ -190,8 +191,9 @@ export class Simulation {
     return this.#options;
   }
 
-  readonly votersNeeded = (voters: number): number =>
-    this.protocol.options.votersNeeded(this.#options, voters);
+  get quorums(): Quorums {
+    return readQuorums(this.#options);
+  }
 
   /**
    * The current leader: of the unpaused nodes that believe they are the leader, the one with the highest

@@ -37,7 +37,7 @@ export function beginStablePhase(
   const dice = new RandomChoices(simulation.streams.of('stable phase'));
   const configurations = findActiveConfigurations(nodes);
   const healthy = pickMajority(dice, [...nodes.keys()], (some) =>
-    hasQuorumInAllConfigurations(nodes, configurations, some, simulation.votersNeeded),
+    hasQuorumInAllConfigurations(nodes, configurations, some, simulation.quorums),
   );
   if (healthy === undefined) return undefined;
   const rest = [...nodes.keys()].filter((id) => !healthy.has(id));
@@ -87,7 +87,7 @@ export function beginRecovery(simulation: Simulation): NodeId[] | undefined {
     nodes,
     findActiveConfigurations(nodes),
     healthy,
-    simulation.votersNeeded,
+    simulation.quorums,
   );
   return hasQuorum && canElectInTime(simulation, healthy) ? members : undefined;
 }

@@ -12,6 +12,7 @@ import {
 } from '../../trace/model/faults/links.ts';
 import type { RandomChoices } from './random-choices.ts';
 import type { ScheduleAction, NodeRef } from './schedule.ts';
+import { countToleratedFailures, MAJORITY_QUORUMS } from '../../trace/model/quorums.ts';
 
 /** The cluster settings and the random source that fault generators use. */
 export interface FaultGenerationContext {
@@ -58,7 +59,7 @@ export function generatePartition(setting: FaultGenerationContext, atNs: Nanosec
 
 function generateBlockedLinks({ dice, nodeRefs }: FaultGenerationContext, shape: Shape): LinkName[] {
   const [leader = '@0', ...others] = nodeRefs;
-  const minority = Math.floor((nodeRefs.length - 1) / 2);
+  const minority = countToleratedFailures(nodeRefs.length, MAJORITY_QUORUMS);
   switch (shape) {
     case 'isolated-leader':
       return listBidirectionalLinks([leader], others);

@@ -6,6 +6,7 @@ import type { EventId, EventPayload, EventProvenance, EventSourceKind } from '..
 import type { InitialState } from '../wire/external-system.ts';
 import { countCommonEntries, findConfiguration, listTermRanges, prefixOf, type LogEnd } from './log-tree.ts';
 import type { EntryContents } from './observed-message.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 export type RecordEvent = (event: EventPayload & EventProvenance, cause?: EventId) => void;
 
@@ -77,7 +78,7 @@ export class ObservedMember {
   }
 
   get majority(): number {
-    return Math.floor(this.voters.length / 2) + 1;
+    return getQuorumSize(this.voters.length, MAJORITY);
   }
 
   get #votedFor(): NodeId | null {

@@ -2,6 +2,7 @@
 import type { Nanoseconds } from './events.ts';
 import type { GroupChange, GroupOverview } from './groups.ts';
 import type { OutageRow } from './queries/rows.ts';
+import { formsQuorum, getVoters, MAJORITY } from './quorums.ts';
 
 /** A period in which one range could not commit. */
 interface GroupOutage {
@@ -143,7 +144,7 @@ function findGroupsWithoutMajority(
     const untilNs = nodeChanges[index + 1]?.atNs ?? Infinity;
     if (untilNs === atNs) continue;
     for (const { id, members } of groups) {
-      if (found.has(id) || 2 * members.filter((member) => absent.has(member)).length < members.length)
+      if (found.has(id) || formsQuorum(getVoters(null, members), MAJORITY, (member) => !absent.has(member)))
         continue;
       if (outagesByGroup.get(id)?.some(({ fromNs, toNs }) => fromNs < untilNs && atNs < (toNs ?? Infinity)))
         found.add(id);

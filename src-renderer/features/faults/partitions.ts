@@ -5,6 +5,7 @@ import {
   formsQuorum,
   listLinksBetween,
   listLinksBetweenGroups,
+  getSmallerHalfSize,
   listLinksCutByBridgePartition,
   listLinksCutByMajorityRing,
 } from '../../../src-main/api/index.ts';
@@ -99,7 +100,7 @@ export function findIsolation(node: NodeId, faults: readonly ActiveFault[]): Act
  * first. As far as that allows, it consists of neighbours in the picture's ring, so that the sides do not cross.
  */
 function halves(nodes: readonly NodeId[], chosen: NodeId, down: readonly NodeId[] = []): NodeGroups {
-  const size = Math.floor(nodes.length / 2);
+  const size = getSmallerHalfSize(nodes);
   const ring = [...nodes, ...nodes];
   const countDown = (arc: readonly NodeId[]): number => arc.filter((node) => down.includes(node)).length;
   const [arc = []] = nodes

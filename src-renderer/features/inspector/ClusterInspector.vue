@@ -1,6 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { MAJORITY_QUORUMS, readQuorums } from '../../../src-main/api/index.ts';
+import {
+  countQuorum,
+  formatQuorumCount,
+  getClusterVoters,
+  MAJORITY_QUORUMS,
+  readQuorums,
+} from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
@@ -22,7 +28,17 @@ const exercises = useExercisesStore();
 
 /** Paxos quorums do not have to be majorities. */
 const quorums = computed(() => (run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS));
-const running = computed(() => displayed.nodes.filter(({ status }) => status === 'running').length);
+/** Such as `2 of 3`. If some nodes do not vote, only the voters are counted. */
+const running = computed(() => {
+  const voters = getClusterVoters(displayed.nodes);
+  const isRunning = (node: string): boolean =>
+    displayed.nodes.some(({ id, status }) => id === node && status === 'running');
+  const isEveryNode = voters.outgoing.length === 0 && voters.voters.length === displayed.nodes.length;
+  return formatQuorumCount(
+    countQuorum(voters, quorums.value.commit, isRunning),
+    isEveryNode ? '' : 'voters',
+  ).trimEnd();
+});
 const inForce = computed(() => getClusterConfiguration(displayed.nodes));
 const quorum = computed(() => formatQuorumSize(displayed.nodes, quorums.value.commit));
 const sentence = computed(() => {
@@ -43,10 +59,7 @@ const operations = computed(() => displayed.state?.operations ?? null);
     </p>
     <dl v-if="operations" class="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5">
       <dt class="text-t2">running</dt>
-      <dd class="mono">
-        {{ running }} of {{ displayed.nodes.length
-        }}{{ exercises.asks || run.isOpaque ? '' : `, quorum ${quorum}` }}
-      </dd>
+      <dd class="mono">{{ running }}{{ exercises.asks || run.isOpaque ? '' : `, quorum ${quorum}` }}</dd>
       <template v-if="!run.hasClients">
         <dt class="text-t2">clients</dt>
         <dd>unknown</dd>

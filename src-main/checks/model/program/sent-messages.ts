@@ -7,6 +7,7 @@ import { toEventRef, type EventRef } from '../finding.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { PayloadOf, RuleHandlers } from '../rule-handlers.ts';
 import { KnownCommits } from './known-commits.ts';
+import { getQuorumSize, MAJORITY } from '../../../trace/model/quorums.ts';
 
 interface Envelope {
   readonly from: NodeId;
@@ -93,7 +94,7 @@ export class SentMessages {
   }
 
   get majority(): number {
-    return Math.floor(this.size / 2) + 1;
+    return getQuorumSize(this.size, MAJORITY);
   }
 
   find(id: MessageId): SentMessage | undefined {

@@ -35,7 +35,7 @@ import {
   type PhaseContext,
   type Prolongation,
 } from './obstacles.ts';
-import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
+import { getLeaderVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
 import { QuorumModel } from '../../../trace/model/faults/quorum-model.ts';
 import { explainLongElection, explainPreemptions } from './round-causes.ts';
 import { getSystemFamily } from '../system-family.ts';
@@ -251,7 +251,7 @@ async function loadPhases(
       atNs: Math.round(change?.atNs ?? phase.fromNs),
       kinds: MEMBER_KINDS,
     });
-    const voters = getVoters(state, phase.leader, run);
+    const voters = getLeaderVoters(state, phase.leader, run);
     const unstarted = blameUnstartedVoters(around, voters, state);
     const model = new QuorumModel(
       voters,

@@ -31,9 +31,11 @@ export function findLostMajority(
   );
   const named = down.filter(({ fault }) => together.includes(fault));
   const nodes = listNodes(named).sort(compareNodeIds);
+  const { voters, outgoing } = model.voters;
   return {
     nodes,
     voters: model.members.length,
+    ...(outgoing.length > 0 && { joint: { voters, outgoing } }),
     paused: listNodes(named.filter(({ fault }) => fault.type === 'pause')).length,
     hasMore: listNodes(down).length > nodes.length,
   };

@@ -1,5 +1,5 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import { getFaultEffect, getMeasuredEndNs, haltsNode, selectClaims } from '../../../api/index.ts';
+import { getFaultEffect, getMeasuredEndNs, getVoters, haltsNode, selectClaims } from '../../../api/index.ts';
 import type {
   ClaimedIncident,
   ClusterState,
@@ -16,6 +16,7 @@ import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
 import type { DiagnosedRun } from '../log-evidence.ts';
 import { WINDOW_NS } from '../time-windows.ts';
+import { getClusterConfiguration } from '../../wording/membership.ts';
 
 /** One stall, or the part of a leaderless period from the loss of one leader to that of the next. */
 export interface OutagePhase extends TimeInterval {
@@ -68,9 +69,13 @@ export function listPhases({ claims }: ClaimedIncident, { info, elections }: Dia
 }
 
 /** Returns the configuration of the leader, or of any node if there is no leader. */
-export function getVoters(state: ClusterState, leader: NodeId | null, { info }: DiagnosedRun): Voters {
-  const configuration = state.nodes.find(({ id }) => id === (leader ?? id))?.configuration?.configuration;
-  return configuration?.voters.length ? configuration : { voters: info.nodes, outgoing: [] };
+export function getLeaderVoters(
+  { nodes }: ClusterState,
+  leader: NodeId | null,
+  { info }: DiagnosedRun,
+): Voters {
+  const known = nodes.find(({ id }) => id === leader)?.configuration ?? getClusterConfiguration(nodes);
+  return getVoters(known?.configuration, info.nodes);
 }
 
 /** Returns the effects of the faults that overlap an interval. */

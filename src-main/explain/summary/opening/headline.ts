@@ -165,7 +165,7 @@ function isMeasured({ claims }: Incident, info: TraceInfo): boolean {
 function formatLongestOutage({ longest, incident, count: n }: OutageSeries, result: RunResult): string {
   // The row names the nodes that were down.
   const because = incident.lostMajority
-    ? `, because ${formatLostMajority(incident.lostMajority)}`
+    ? `, because ${formatLostMajority(incident.lostMajority, result.info)}`
     : formatBecause([incident], result);
   return `${describeLongestOutage(longest, n, result.info)}${because}`;
 }

@@ -1,6 +1,6 @@
 import type { Nanoseconds } from '../../../trace/model/events.ts';
 import type { Fault, LinkName } from '../../../trace/model/faults/fault.ts';
-import { listLinksBetween } from '../../../trace/model/faults/links.ts';
+import { getSmallerHalfSize, listLinksBetween } from '../../../trace/model/faults/links.ts';
 import { createFaultAction, toRoundedMs } from '../generate-faults.ts';
 import type { NodeRef, ScheduleAction } from '../schedule.ts';
 import type { StormContext } from './storm-context.ts';
@@ -27,7 +27,7 @@ export function generateLinkFailure(
     nodeRefs.filter((other) => other !== node),
     nodeRefs.length,
   );
-  const side = [node, ...peers.splice(0, dice.integer(0, Math.max(0, Math.floor(peers.length / 2) - 1)))];
+  const side = [node, ...peers.splice(0, dice.integer(0, Math.max(0, getSmallerHalfSize(peers) - 1)))];
   const groups =
     spread === 'all' ? [peers] : peers.slice(0, spread === 'one' ? 1 : undefined).map((peer) => [peer]);
   const createFault = chooseFault(storm, kind, forNs);

@@ -1,6 +1,7 @@
 /** Builds the sets of directed links that faults apply to. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { LinkName } from './fault.ts';
+import { getQuorumSize, MAJORITY } from '../quorums.ts';
 
 export function formatLinkName(from: NodeId, to: NodeId): LinkName {
   return `${from}>${to}`;
@@ -56,7 +57,7 @@ export function omitsNode({
  */
 export function listLinksCutByBridgePartition(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
   const others = nodes.filter((node) => node !== bridge);
-  const half = Math.floor(others.length / 2);
+  const half = getSmallerHalfSize(others);
   return [
     ...listLinksBetween(others.slice(0, half), others.slice(half)),
     ...listLinksBetween(others.slice(half), others.slice(0, half)),
@@ -69,7 +70,7 @@ export function listLinksCutByBridgePartition(bridge: NodeId, nodes: readonly No
  */
 export function listLinksCutByMajorityRing(nodes: readonly NodeId[]): LinkName[] {
   const size = nodes.length;
-  const reach = Math.floor((Math.floor(size / 2) + 1) / 2);
+  const reach = Math.floor(getQuorumSize(size, MAJORITY) / 2);
   return nodes.flatMap((node, at) =>
     nodes.flatMap((other, otherAt) => {
       const apart = Math.min(Math.abs(at - otherAt), size - Math.abs(at - otherAt));
@@ -100,4 +101,9 @@ export function findPartitionGroups(
   const cuts = listLinksBetweenGroups(found, nodes);
   const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
   return isSame ? found : undefined;
+}
+
+/** Returns the size of the smaller side when the nodes are split into halves. */
+export function getSmallerHalfSize({ length }: readonly unknown[]): number {
+  return Math.floor(length / 2);
 }

@@ -58,14 +58,14 @@ const PROPOSAL: readonly Round[] = [{ ...ELECTION, ownParts: [] }, WRITE];
 
 export class QuorumModel {
   readonly members: readonly NodeId[];
-  readonly #voters: Voters;
+  readonly voters: Voters;
   readonly #options: object;
   readonly #absent: readonly NodeId[];
 
   /** @param absent The voters that are unavailable for a reason other than a fault. */
   constructor(voters: Voters, options: object, absent: readonly NodeId[] = []) {
     this.members = [...new Set([...voters.voters, ...voters.outgoing])];
-    this.#voters = voters;
+    this.voters = voters;
     this.#options = options;
     this.#absent = absent;
   }
@@ -166,7 +166,7 @@ export class QuorumModel {
       const byPeer = new Map(this.members.map((peer) => [peer, peer === node ? 0 : getPeerNs(peer)]));
       const quorumNs = [...byPeer.values()]
         .sort((a, b) => a - b)
-        .find((ns) => formsQuorum(this.#voters, rule, (peer) => (byPeer.get(peer) ?? Infinity) <= ns));
+        .find((ns) => formsQuorum(this.voters, rule, (peer) => (byPeer.get(peer) ?? Infinity) <= ns));
       return sum(delays, estimate, isOnNode(node, ownParts), syncCount) + (quorumNs ?? 0);
     };
   }

@@ -1,8 +1,8 @@
 /** Describes cluster membership. */
 import { isMember, isVoter } from '../../../consensus/members.ts';
 import type { Configuration, LogIndex, NodeId } from '../../../consensus/replica.ts';
-import type { NodeState } from './state.ts';
-import { formsBothQuorums, readQuorums } from '../quorums.ts';
+import type { ActiveConfiguration, NodeState } from './state.ts';
+import { formsBothQuorums, getVoters, readQuorums, type Voters } from '../quorums.ts';
 
 /**
  * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters
@@ -20,6 +20,40 @@ export function getMembershipStatus(
   if (voters.includes(node)) return outgoing.length === 0 || outgoing.includes(node) ? 'voter' : 'joining';
   if (outgoing.includes(node)) return 'leaving';
   return learners.includes(node) ? 'learner' : 'outsider';
+}
+
+/**
+ * Returns the cluster's active configuration, as far as it can be determined. This is the configuration of
+ * the leader with the highest term, even if it has crashed. Without a leader, it is the latest configuration
+ * that any node knows to be committed.
+ */
+export function getClusterConfiguration(nodes: readonly NodeState[]): ActiveConfiguration | null {
+  let leader: NodeState | null = null;
+  let newest: ActiveConfiguration | null = null;
+  for (const node of nodes) {
+    const known = node.configuration;
+    if (known === null || known.configuration.voters.length === 0) continue;
+    if (node.role === 'leader' && node.status !== 'stopped' && (leader === null || node.term > leader.term))
+      leader = node;
+    if (newest === null || rank(known) > rank(newest)) newest = known;
+  }
+  return leader?.configuration ?? newest;
+}
+
+/**
+ * Returns a sort key for a configuration. Committed configurations rank above uncommitted ones, and then a
+ * higher log index ranks higher.
+ */
+function rank({ index, committed }: ActiveConfiguration): number {
+  return (committed === false ? 0 : Number.MAX_SAFE_INTEGER / 2) + (index ?? 0);
+}
+
+/** Returns the voters of the cluster's configuration, or all nodes if none was recorded. */
+export function getClusterVoters(nodes: readonly NodeState[]): Voters {
+  return getVoters(
+    getClusterConfiguration(nodes)?.configuration,
+    nodes.map(({ id }) => id),
+  );
 }
 
 /** True if a running voter has a quorum of running nodes in its active configuration. Links do not matter. */

@@ -1,4 +1,5 @@
 /** Finds the stages that a log entry never reached, such as being stored on a follower or being committed. */
+import { listMembers, listVoters } from '../../../../consensus/members.ts';
 import type { LogIndex, NodeId } from '../../../../consensus/replica.ts';
 import type { MessageRow } from '../../../model/queries/rows.ts';
 import type {
@@ -6,12 +7,15 @@ import type {
   LifecycleStep,
   LifecycleStage,
 } from '../../../model/queries/lifecycles.ts';
+import { getClusterConfiguration, getClusterVoters } from '../../../model/state/members.ts';
 import type { NodeState } from '../../../model/state/state.ts';
 import { getVocabulary } from '../../../model/protocols/protocols.ts';
 import type { Fate } from '../../../model/fates/write-fate.ts';
 import { resolveTime } from '../fates/fates.ts';
+import { readRunQuorums } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getTraceEndNs, getClusterStateAt } from '../state-at.ts';
+import { countQuorum, formatQuorumCount } from '../../../model/quorums.ts';
 
 /** The lifecycle stages in which a node obtains a log entry, either directly or as part of a snapshot. */
 export const ENTRY_OBTAINED_STAGES: readonly LifecycleStage[] = [
@@ -37,20 +41,24 @@ export function findMissingLifecycleSteps(
 ): MissingLifecycleStep[] {
   const first = moments[0];
   if (first === undefined) return [];
+  const { nodes } = getClusterStateAt(trace, first.atNs);
   const end = getClusterStateAt(trace, getTraceEndNs(trace));
   const { committed } = getVocabulary(trace.protocol);
   const hasSyncs = trace.coverage.syncs !== 'none';
   const missing: MissingLifecycleStep[] = [];
   if (fate === 'pending' || fate === 'removed') {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
-    const members = membersAt(trace, first.atNs).length;
-    const durable = hasSyncs ? `: it was durable on ${holders.size} of ${members} nodes` : '';
+    const voters = getClusterVoters(nodes);
+    const count = countQuorum(voters, readRunQuorums(trace.database).commit, (node) => holders.has(node));
+    const noun = listVoters(voters).length === nodes.length ? 'nodes' : 'voters';
+    const durable = hasSyncs ? `: it was durable on ${formatQuorumCount(count, noun)}` : '';
     missing.push({
       node: null,
       text: `${resolveTime(trace).isFinal ? 'never' : 'not'} ${committed}${durable}`,
     });
   }
-  for (const node of membersAt(trace, first.atNs)) {
+  const configuration = getClusterConfiguration(nodes)?.configuration;
+  for (const node of configuration ? listMembers(configuration) : nodes.map(({ id }) => id)) {
     const own = moments.filter(({ where }) => where === node).map(({ stage }) => stage);
     const text = describeMissingStep(
       node,
@@ -64,15 +72,6 @@ export function findMissingLifecycleSteps(
     if (text !== undefined) missing.push({ node, text });
   }
   return missing;
-}
-
-function membersAt(trace: QueryableTrace, atNs: number): NodeId[] {
-  const { nodes } = getClusterStateAt(trace, atNs);
-  const leader = nodes.find(({ role, status }) => role === 'leader' && status === 'running');
-  const configuration = (leader ?? nodes[0])?.configuration?.configuration;
-  if (configuration === undefined) return nodes.map(({ id }) => id);
-  const { voters, outgoing, learners } = configuration;
-  return [...new Set([...voters, ...outgoing, ...learners])].sort();
 }
 
 function describeMissingStep(

@@ -1,5 +1,4 @@
 /** Follows a write through another system, of which the lab sees only the clients and the messages between members. */
-import { getHighestValueReachedByQuorum } from '../../../../consensus/quorum.ts';
 import type { NodeId } from '../../../../consensus/replica.ts';
 import type { TraceEvent } from '../../../model/events.ts';
 import type { PathBuilder } from '../../../model/writes/path-builder.ts';
@@ -16,6 +15,8 @@ import {
   type WriteEntry,
 } from './replication.ts';
 import { findNodeEvent } from '../events/node-events.ts';
+import { formsQuorum } from '../../../model/quorums.ts';
+import { readRunQuorums } from '../../../run-row.ts';
 
 const FORWARDS = `type IN ('MsgProp', 'Rpc')`;
 
@@ -64,10 +65,12 @@ function addQuorum(trace: QueryableTrace, path: PathBuilder, entry: WriteEntry):
     [leader, fromNs],
     ...replies.map(({ sender, deliveredNs }) => [sender, deliveredNs] as const),
   ]);
-  const atNs = -getHighestValueReachedByQuorum(
-    readLeaderConfiguration(trace, entry),
-    (voter) => -(times.get(voter) ?? Infinity),
-  );
+  const voters = readLeaderConfiguration(trace, entry);
+  const { commit } = readRunQuorums(trace.database);
+  const atNs =
+    [...times.values()]
+      .sort((a, b) => a - b)
+      .find((ns) => formsQuorum(voters, commit, (voter) => (times.get(voter) ?? Infinity) <= ns)) ?? Infinity;
   const reply = replies.find(({ deliveredNs }) => deliveredNs === atNs);
   if (reply === undefined || atNs > entry.toNs) return undefined;
   addRoundTrip(trace, path, entry, reply, {
