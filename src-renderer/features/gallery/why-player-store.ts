@@ -35,8 +35,10 @@ export const useWhyPlayerStore = defineStore('why-player', () => {
   const place = useLocationStore();
   const questions = useQuestionsStore();
   const runner = useGalleryRunnerStore();
-  /** The end of each run of the question that was played last. */
-  const ends = useSessionState<readonly EndState[]>('why-ends', []);
+  /** The ends of the runs of each question that was played, by its name. Back can return to any of them. */
+  const endsByName = useSessionState<Readonly<Record<string, readonly EndState[]>>>('why-ends', {});
+  /** The end of each run of the question whose tour is open. */
+  const ends = computed(() => endsByName.value[tour.extras?.subject ?? ''] ?? []);
   /** True while the tour of a question is shown. */
   const isPlaying = computed(() => tour.isShown && tour.extras?.subject.startsWith('why/') === true);
   const question = computed(() => (isPlaying.value ? questions.find(tour.extras?.subject) : undefined));
@@ -59,7 +61,7 @@ export const useWhyPlayerStore = defineStore('why-player', () => {
     const runs = await runAll(asked);
     const run = runs[isFixed ? 1 : 0];
     if (run === undefined) return;
-    ends.value = runs.flatMap(({ end }) => end ?? []);
+    endsByName.value = { ...endsByName.value, [asked.name]: runs.flatMap(({ end }) => end ?? []) };
     const ending =
       asked.fix && !isFixed
         ? { label: `Watch ${uncapitalize(asked.fix.label)}`, command: 'why.watch-fix' }

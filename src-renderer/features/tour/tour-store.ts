@@ -22,6 +22,16 @@ interface TourExtras {
   readonly namesNoOps?: boolean;
 }
 
+interface StartedTour {
+  /** Identifies the tour in the URL, and so in the browser's history. */
+  readonly id: number;
+  readonly tour: Tour;
+  readonly extras: TourExtras | null;
+}
+
+/** A browser keeps 50 entries in its history, and a tour adds at least two: its page and its run. */
+const TOURS_KEPT = 25;
+
 /** Holds the open tour, and moves the run, the view and the cursor to its current step. */
 export const useTourStore = defineStore('tour', () => {
   const run = useRunStore();
@@ -30,12 +40,16 @@ export const useTourStore = defineStore('tour', () => {
   const selection = useSelectionStore();
   const notes = useNotesStore();
   const place = useLocationStore();
-  /** The tour that was started last. It is kept after it is closed, so that Back can return to it. */
-  const latest = useSessionState<{ tour: Tour; extras: TourExtras | null } | null>('tour', null);
+  /** The tours that were started last, oldest first. They are kept after they are closed, so that Back can return to them. */
+  const started = useSessionState<readonly StartedTour[]>('tours', []);
+  const tourId = usePageParam('tour', 'tour', null);
   /** Null while no tour is open. */
   const stepNumber = usePageParam('tour', 'step', null);
-  const tour = computed(() => (stepNumber.value === null ? null : (latest.value?.tour ?? null)));
-  const extras = computed(() => (tour.value && latest.value?.extras) ?? null);
+  const open = computed(() =>
+    stepNumber.value === null ? undefined : started.value.find(({ id }) => String(id) === tourId.value),
+  );
+  const tour = computed(() => open.value?.tour ?? null);
+  const extras = computed(() => open.value?.extras ?? null);
   const index = computed({
     get: () => {
       const at = Number(stepNumber.value) - 1;
@@ -80,7 +94,9 @@ export const useTourStore = defineStore('tour', () => {
   }
 
   function start(opened: Tour, at = 0, added: TourExtras | null = null): Promise<void> {
-    latest.value = { tour: opened, extras: added };
+    const id = (started.value.at(-1)?.id ?? 0) + 1;
+    started.value = [...started.value, { id, tour: opened, extras: added }].slice(-TOURS_KEPT);
+    tourId.value = String(id);
     index.value = at;
     return goTo(at);
   }
@@ -88,6 +104,7 @@ export const useTourStore = defineStore('tour', () => {
   function leave(): void {
     if (isShown.value) cursor.pause();
     stepNumber.value = null;
+    tourId.value = null;
   }
 
   // When the user plays the run beyond a step, the text follows the cursor like a caption.

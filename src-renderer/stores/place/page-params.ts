@@ -27,7 +27,7 @@ const PAGE_PARAMS = {
   },
   checks: { form: 'detail' },
   ranges: { form: 'detail' },
-  tour: { step: 'detail' },
+  tour: { tour: 'detail', step: 'detail' },
 } as const;
 type Owner = keyof typeof PAGE_PARAMS;
 export type PageParams = Readonly<Record<string, string>>;

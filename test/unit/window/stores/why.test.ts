@@ -4,6 +4,7 @@ import {
   listCallRows,
 } from '../../../../src-main/explain/end-state/find-differences.ts';
 import { useWhyPlayerStore } from '../../../../src-renderer/features/gallery/why-player-store.ts';
+import { useLocationStore } from '../../../../src-renderer/features/places/location-store.ts';
 import { useTourStore } from '../../../../src-renderer/features/tour/tour-store.ts';
 import { useQuestionsStore } from '../../../../src-renderer/features/why/questions-store.ts';
 import { useViewStore } from '../../../../src-renderer/stores/view.ts';
@@ -55,6 +56,23 @@ it('shows the tables of both runs at the last step only, and then offers the run
 
   await player.watchRun(PAIR, true);
   expect([tour.step?.runId, tour.extras?.ending.command]).toEqual([OTHER_RUN, 'why.list']);
+});
+
+it('restores the notes and the tables of an earlier question on Back', async () => {
+  const { player, tour } = await openQuestions();
+  const place = useLocationStore();
+  await player.watchRun(PAIR, true);
+  await tour.goTo(1);
+  await settle();
+  const earlier = place.here;
+  await player.watchRun(SINGLE, false);
+  await settle();
+  expect([player.question, player.ends.length]).toEqual([SINGLE, 1]);
+
+  await place.go(earlier);
+  await settle();
+  expect([player.question, player.ends.length, player.showsTables]).toEqual([PAIR, 2, true]);
+  expect([tour.step?.runId, tour.index]).toEqual([OTHER_RUN, 1]);
 });
 
 it('has one table for a question with one run', async () => {
