@@ -12,6 +12,7 @@ export function createNodeStartedEvent(
   storageId: StorageId,
 ): EventPayload {
   const { snapshot, configuration } = status;
+  const isOtherDisk = (configuration.configuration.storage[status.id] ?? storageId) !== storageId;
   return {
     kind: 'node-started',
     pid,
@@ -26,5 +27,6 @@ export function createNodeStartedEvent(
       : { snapshot: { index: snapshot.index, term: snapshot.term, hash: snapshot.hash } }),
     configuration: configuration.configuration,
     storageId,
+    ...(isOtherDisk && status.role !== 'learner' ? { ignoresDiskId: true } : undefined),
   };
 }

@@ -21,8 +21,8 @@ wordings:
 related: [persist-entries, persist-vote, acceptor-disk]
 model:
   - >-
-    The lab records an id for each disk, which is one way to enforce the rule. With an empty disk, n2 has no
-    configuration and calls itself a learner, but the other nodes count its vote.
+    The lab records an id for each disk, which is one way to enforce the rule. Without the check, n2 votes with
+    its empty disk, and the other nodes count that vote.
   - >-
     Timers are off, so a step starts each election. New leaders do not append a no-op. The final read is an entry in the
     log.

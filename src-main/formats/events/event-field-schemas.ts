@@ -197,6 +197,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     snapshot: optional(recordOf({ index: countField, term: countField, hash: chainHashField })),
     configuration: optional(configuration),
     storageId: optional(diskIdField),
+    ignoresDiskId: optional(booleanField),
     untold: optional(listOf(oneOf('pid', 'applied', 'disk', 'log'))),
   },
   'node-stopped': { reason: diagnosticField },

@@ -289,6 +289,8 @@ type NodeEvent =
       readonly configuration?: Configuration;
       /** The id stored on the node's disk. */
       readonly storageId?: StorageId;
+      /** Set if the node acts as a voter, although the configuration lists another disk for it. */
+      readonly ignoresDiskId?: boolean;
       /**
        * Lists the information that an imported trace does not record. The corresponding fields hold 0 as a
        * placeholder. `disk` means that nothing about the loaded state is known. `log` means that later

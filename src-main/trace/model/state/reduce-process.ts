@@ -127,15 +127,15 @@ export function applyNodeStartEvent(
 
 /**
  * True if the node is a voter. A node that restarts with a different disk has lost its votes or promises, so
- * it can only be a learner.
+ * it is a learner unless it records otherwise.
  */
 function mayVote(
   configuration: Configuration,
-  { source, storageId }: Extract<TraceEvent, { kind: 'node-started' }>,
+  { source, storageId, ignoresDiskId }: Extract<TraceEvent, { kind: 'node-started' }>,
 ): boolean {
   const known = configuration.storage[source];
   const isOwnDisk = known === undefined || storageId === undefined || known === storageId;
-  return isOwnDisk && isVoter(configuration, source);
+  return (isOwnDisk || ignoresDiskId === true) && isVoter(configuration, source);
 }
 
 /**

@@ -49,7 +49,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'fault-lifted': { by: 'node', says: 'The fault stops affecting this node. Not recorded in the simulation' },
   'node-started': {
     by: 'node',
-    says: 'The state that the node loaded from disk. `hash` is the log hash at `applied`. `log` lists ranges of entries with the same `term` (in Paxos, also the same `ballot`). `configuration` is the active configuration',
+    says: 'The state that the node loaded from disk. `hash` is the log hash at `applied`. `log` lists ranges of entries with the same `term` (in Paxos, also the same `ballot`). `configuration` is the active configuration. `ignoresDiskId` means that the node votes, although the configuration lists another disk for it',
   },
   'node-stopped': { by: 'node', says: '' },
   role: { by: 'node', says: '' },
