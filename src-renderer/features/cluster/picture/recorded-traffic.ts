@@ -72,8 +72,9 @@ export async function loadStillTraffic(run: Run, atNs: number): Promise<TrafficF
   const range = { fromNs: atNs, toNs: atNs + 1 };
   const { rows } = await run.query('messages', { ...range, limit: MESSAGES_MAX, heartbeats: true });
   const open = await loadOperations(run, atNs, atNs + 1);
-  const operations =
-    open.length > 0 ? open : await loadOperations(run, Math.max(0, atNs - ANSWER_SHOWN_NS), atNs + 1);
+  const operations = open.some(({ client }) => client !== 'console')
+    ? open
+    : await loadOperations(run, Math.max(0, atNs - ANSWER_SHOWN_NS), atNs + 1);
   return getStillTraffic({ messages: rows, operations }, atNs);
 }
 

@@ -100,9 +100,12 @@ export function getAnimatedTraffic(plan: TrafficPlan, atNs: Nanoseconds): Traffi
 export function getStillTraffic({ messages, operations }: TrafficRows, atNs: Nanoseconds): TrafficFrame {
   const flights = getMessagesInFlightAtTime(messages, atNs);
   const begun = operations.filter(({ invokedNs }) => invokedNs <= atNs);
-  const open = begun.findLast(({ completedNs }) => atNs < (completedNs ?? Infinity));
-  const row = open ?? begun.at(-1);
+  const isOpen = ({ completedNs }: OperationRow): boolean => atNs < (completedNs ?? Infinity);
+  const newest = begun.at(-1);
+  // An older operation that still waits must not hide the answer to the user's latest one.
+  const row = newest?.client === 'console' ? newest : (begun.findLast(isOpen) ?? newest);
   if (!row) return { flights, operation: null };
+  const open = isOpen(row);
   return {
     flights,
     operation: { row, phase: open ? 'waiting' : 'answer', progress: open ? 1 : 0, isSlow: isSlow(row) },

@@ -210,6 +210,13 @@ describe('a write', () => {
     expect([-1, 0, 3 * MS - 1, 3 * MS].map(at)).toEqual([undefined, 'waiting', 'waiting', 'answer']);
   });
 
+  it('shows its answer at a paused cursor, although an older one from the console still waits', () => {
+    const stuck = { ...WRITE, id: 'stuck', client: 'console', completedNs: null };
+    const read = { ...WRITE, id: 'read', client: 'console', invokedNs: MS };
+    const { operation } = getStillTraffic({ messages: [], operations: [stuck, read] }, 4 * MS);
+    expect([operation?.row.id, operation?.phase]).toEqual(['read', 'answer']);
+  });
+
   it('is labelled with its key and value, and then with its outcome', () => {
     expect(formatOperationLabel(WRITE, false)).toBe('lamp=on');
     expect(formatOperationLabel({ ...WRITE, value: 'c1/34........' }, false)).toBe('write lamp');
