@@ -18,7 +18,7 @@ model:
   - >-
     The lab's nodes use a configuration as soon as it is in their logs, so the addition itself never commits. etcd
     uses a configuration only after it has committed.
-  - The lab accepts the change. By default, etcd rejects a change that would lose the quorum (`--strict-reconfig-check`).
+  - The lab accepts the change. By default, etcd rejects a change that would lose the quorum (--strict-reconfig-check).
 
 scenario:
   cluster: { nodes: 3, profile: etcd }
@@ -46,18 +46,18 @@ scenario:
 notes:
   - after: { wait: { operations: 20 } }
     title: $dead is dead, and writes continue
-    text: Two of three voters still run. The operator now adds n4 as a voter, but n4 will never start.
+    text: Two of three voters still run. Next, the operator adds a replacement as a voter, but it will never start.
     highlight: [$dead]
   - after: { timesOut: true, add: { node: n4, as: voter, start: false } }
     title: The quorum is now three of four
     text: Only two nodes run, so nothing commits. $leader has stepped down, and neither node can collect three votes.
-    highlight: [$leader]
+    highlight: [$leader, n4]
   - after: { remove: n4 }
     title: n4 cannot be removed
     text: >-
       A removal is a log entry, so it needs a leader and a quorum. The cluster stays down until $dead or n4 starts, or
       an operator forces a new cluster.
-    highlight: [$leader]
+    highlight: [n4]
 
 fix:
   title: Remove the dead member first
@@ -87,7 +87,7 @@ fix:
     - after: { wait: { operations: 40 } }
       title: n4 is a voter and has not started
       text: Two of three voters run, so writes continue.
-      highlight: [$leader]
+      highlight: [n4]
     - after: { remove: n4 }
       title: n4 is removed again
       text: The cluster still has a quorum, so the operator can undo the change, repair n4 and try again.

@@ -18,13 +18,13 @@ sources:
 established:
   - Consul takes a snapshot about every 16,000 entries, and then keeps about 10,000 entries in its log.
   - Catching up relies on sending and restoring a snapshot in less time than the cluster needs to write that many entries.
-  - The remedy is to keep more entries, with `raft_trailing_logs`.
+  - The remedy is to keep more entries, with raft_trailing_logs.
 model:
   - >-
     The numbers are scaled down. The leader takes a snapshot every 16 entries and keeps 10, and clients write 20
     entries per second.
-  - The snapshot is small, and the fault `slow-restore` makes each restore take 3 s.
-  - '`snapshotKeepEntries` represents `raft_trailing_logs`, and the lab changes it without a restart.'
+  - The snapshot is small, and the fault slow-restore makes each restore take 3 s.
+  - The option snapshotKeepEntries represents raft_trailing_logs, and the lab changes it without a restart.
 
 scenario:
   cluster:
@@ -81,7 +81,10 @@ fix:
       - noFinding: true
   edits:
     - after: { wait: $late needs a snapshot }
-      insert: [{ after: 100ms, options: { snapshotKeepEntries: 1000 } }, { wait: { caughtUp: $late } }]
+      insert:
+        - { after: 100ms, options: { snapshotKeepEntries: 1000 } }
+        - wait: { caughtUp: $late }
+        - wait: $late is caught up
     - { replace: { end: run }, with: [{ after: 11s, end: run }] }
   notes:
     - after: { wait: $late needs a snapshot }
@@ -95,6 +98,10 @@ fix:
     - after: { wait: { caughtUp: $late } }
       title: $late has restored a snapshot that is recent enough
       text: >-
-        The first snapshot only caught $late up to the time of its restart. This restore was just as slow, but $leader
-        still has the entries that follow it. The loop has ended.
+        This restore was just as slow, so $late is behind again. But this time, $leader still has the entries that
+        follow the snapshot.
       highlight: [$late.log]
+    - after: { wait: $late is caught up }
+      title: $late has caught up from the log
+      text: $leader has sent the missing entries, and no further snapshot. The loop has ended.
+      highlight: [$late.log, $leader.log]

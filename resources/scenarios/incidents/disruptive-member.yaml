@@ -32,7 +32,7 @@ notes:
     highlight: [$away]
   - after: { expect: [{ that: $away is candidate }] }
     title: The term of $away rises
-    text: $away receives no heartbeats and starts elections. It gets no votes, but each election raises its term.
+    text: $away receives no heartbeats and starts elections. It gets only its own vote, but each election raises its term.
     highlight: [$away.term, $old.term]
   - after: { wait: leader elected }
     let: { $new: leader }
@@ -63,7 +63,7 @@ fix:
   notes:
     - after: { expect: [{ that: $old is leader }] }
       title: $away is isolated, but keeps its term
-      text: $away asks for pre-votes and gets none, so it starts no election.
+      text: $away asks for pre-votes and has only its own, so it starts no election.
       highlight: [$away.term, $old.term]
     - after: { end: run }
       title: $away has returned, and $old is still the leader

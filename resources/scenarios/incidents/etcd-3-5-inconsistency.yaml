@@ -32,7 +32,7 @@ notes:
     highlight: [log]
   - after: { wait: n2 is down }
     title: n2 crashes while it applies the write
-    text: n2 has stored that entry 1 is applied, but it has not yet stored x = 1.
+    text: n2 has the entry in its log. Its database says that entry 1 is applied, but does not contain x = 1 yet.
     highlight: [n2]
   - after: { wait: n2 is leader }
     title: n2 restarts and becomes the leader
@@ -60,7 +60,7 @@ fix:
   notes:
     - after: { wait: n2 is down }
       title: n2 crashes at the same point
-      text: The transaction was not committed, so n2 has stored neither the applied index nor x = 1.
+      text: The entry is in the log of n2. The transaction did not finish, so its database has neither the new applied index nor x = 1.
       highlight: [n2]
     - after: { get: { key: x } }
       title: A client reads x = 1 from n2

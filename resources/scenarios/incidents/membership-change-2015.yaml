@@ -59,13 +59,13 @@ fix:
     expect: [{ noFinding: true }]
   edits:
     - replace: { wait: entry 3 committed on n2 }
-      with: [{ wait: n2 refuses }]
+      with: [{ wait: n2 refuses }, { wait: entry 2 durable on n4 }]
   notes:
     - after: { wait: entry 2 durable on n1 }
       title: n1 is isolated and removes n2
       text: As before, no other node receives this change.
       highlight: [n1.log]
-    - after: { wait: n2 refuses }
+    - after: { wait: entry 2 durable on n4 }
       title: n2 is elected, but refuses to remove n1
       text: The first entry of its term is on only two of four nodes, so n2 has not committed it.
       highlight: [n2.log, n4.log]

@@ -47,7 +47,9 @@ scenario:
 notes:
   - after: { as: slow }
     title: The disk of $slow becomes slow
-    text: Each write to the log of the leader, $slow, now takes 2 s. The leader writes an entry before it sends the entry.
+    text: >-
+      Each fsync of the leader, $slow, now takes 1 s, and a write to its log needs two. The leader writes an entry
+      before it sends the entry.
     highlight: [$slow]
   - after: { wait: { operations: 1 } }
     title: Clients wait for seconds, but heartbeats are on time
@@ -79,7 +81,7 @@ fix:
   notes:
     - after: { as: slow }
       title: The disk of $slow becomes slow
-      text: As before, each write to the log of the leader, $slow, takes 2 s.
+      text: As before, each fsync of the leader, $slow, takes 1 s, and a write to its log needs two.
       highlight: [$slow]
     - after: { transfer: follower }
       let: { $new: leader }

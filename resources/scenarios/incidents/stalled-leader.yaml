@@ -20,7 +20,7 @@ established:
 model:
   - Three nodes that imitate hashicorp/raft, with election timeouts of 1 to 2 s. The stalled write completes after 21 s, whereas the reported stall had no end.
   - >-
-    `diskStallTimeoutMs` is the lab's own option, modelled on CockroachDB's limit. Here the limit is 5 s, and the
+    The option diskStallTimeoutMs is the lab's own, modelled on CockroachDB's limit. Here the limit is 5 s, and the
     leader steps down instead of exiting.
 
 scenario:
@@ -54,7 +54,7 @@ notes:
       $old has committed nothing for about 4 s. Its heartbeats need no disk write, so they keep resetting the
       election timers of both followers.
     highlight: [$old, $old.log]
-  - after: { wait: { operations: 10 } }
+  - after: { end: run }
     title: Writes resume only when the disk recovers
     text: The two followers were healthy and formed a majority for the whole stall, but they never started an election.
     highlight: [$old]
@@ -63,7 +63,7 @@ fix:
   title: Step down when the disk stalls
   price: A stall of the disk now costs an election.
   text: >-
-    With `diskStallTimeoutMs`, a leader watches its own disk. When a write has taken 5 s, the leader steps down
+    With diskStallTimeoutMs, a leader watches its own disk. When a write has taken 5 s, the leader steps down
     and stops its heartbeats, and the other nodes elect a leader. The outage is shorter, but not prevented.
   with:
     cluster: { options: { diskStallTimeoutMs: 5000 } }
@@ -73,7 +73,8 @@ fix:
       - acknowledgedWritesLost: 0
       - noFinding: true
   edits:
-    - { replace: { wait: $old is leader }, with: [{ wait: $old is follower }, { wait: leader elected }] }
+    - replace: { wait: $old is leader }
+      with: [{ wait: $old is follower }, { wait: leader elected }, { after: 1s, wait: { operations: 20 } }]
   notes:
     - after: { as: stall }
       title: The disk of $old stalls
@@ -86,5 +87,9 @@ fix:
     - after: { wait: leader elected }
       let: { $new: leader }
       title: $new is elected
-      text: The two nodes with working disks form a majority, so writes resume while the disk of $old is still stalled.
+      text: The two nodes with working disks form a majority, so they do not need $old.
       highlight: [$new]
+    - after: { wait: { operations: 20 } }
+      title: Writes have resumed
+      text: $new commits writes while the disk of $old is still stalled.
+      highlight: [$new, $old]

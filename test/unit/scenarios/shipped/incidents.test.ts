@@ -3,7 +3,11 @@ import { parseExperiment } from '../../../../src-main/experiments/trials/experim
 import { deepMerge } from '../../../../src-main/scenarios/deep-merge.ts';
 import { composeIncidentScenario } from '../../../../src-main/scenarios/incidents/compose-scenario.ts';
 import type { IncidentNote, IncidentVariant } from '../../../../src-main/scenarios/incidents/entry-parts.ts';
-import { findIncidentEntry } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import {
+  findIncidentEntry,
+  listIncidentEntries,
+} from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import { listWhyEntries } from '../../../../src-main/scenarios/incidents/why-entry.ts';
 import { loadBuiltInScenario, parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { simulateSteps } from '../simulate-steps.ts';
 
@@ -60,6 +64,13 @@ describe('an entry of the gallery', () => {
     const [point] = parseExperiment('stalls.yaml', text, null).points;
     expect(point?.scenario.cluster).toMatchObject({ nodes: 5, profile: 'etcd' });
   });
+});
+
+it('has no backtick in any incident or question, because the window shows their text as it is', () => {
+  const marked = [...listIncidentEntries(), ...listWhyEntries()].filter((entry) =>
+    JSON.stringify(entry).includes('`'),
+  );
+  expect(marked.map(({ name }) => name)).toEqual([]);
 });
 
 it('removes only the fields that an override sets to null', () => {
