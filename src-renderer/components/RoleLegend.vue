@@ -29,7 +29,7 @@ const RARE_STATUSES: LegendItem[] = [
 ];
 const legendItems = computed<LegendItem[]>(() => [
   ...(isLeaderlessProtocol(run.protocol)
-    ? [{ node: { role: 'proposer', status: 'running' } } as const]
+    ? [{ word: 'proposer or acceptor', node: { role: 'proposer', status: 'running' } } as const]
     : LEADER_BASED_ROLES.filter(({ node }) => !run.isOpaque || node.role === 'follower')),
   ...(run.isProgram ? [] : [{ node: { role: 'learner', status: 'running' } } as const]),
   { word: 'down', node: { role: 'follower', status: 'killed' } },

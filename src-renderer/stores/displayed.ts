@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ClusterState } from '../../src-main/api/index.ts';
+import { listShownNodes } from '../../src-main/explain/wording/shown-nodes.ts';
 import { trackWhile } from '../bridge/activity.ts';
 import { useClusterState } from './cluster-state.ts';
 import { useCursorStore } from './cursor.ts';
@@ -50,7 +51,7 @@ export const useThrottledClusterStateStore = defineStore('displayed', () => {
   const snapshot = computed(() => shown.value.snapshot);
   const state = computed(() => shown.value.state);
   const atNs = computed(() => shown.value.atNs);
-  const nodes = computed(() => state.value?.nodes ?? []);
+  const nodes = computed(() => listShownNodes(state.value?.nodes ?? [], run.coverage));
   const faults = computed(() => state.value?.faults ?? []);
   return { snapshot, state, atNs, nodes, faults };
 });

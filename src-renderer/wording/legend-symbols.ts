@@ -16,7 +16,7 @@ export const ROLE_SYMBOLS: Readonly<Record<NodeState['role'] | 'paused' | 'down'
   'pre-candidate': { role: 'pre-candidate', cluster: 'thin dotted circle', lane: 'lightly hatched bar' },
   follower: { role: 'follower', cluster: 'dot', lane: 'half-height bar' },
   learner: { role: 'learner', cluster: 'dotted square', lane: 'dotted bar' },
-  proposer: { role: 'proposer (basic Paxos)', cluster: 'triangle', lane: 'one box per ballot' },
+  proposer: { role: 'proposer or acceptor (basic Paxos)', cluster: 'triangle', lane: 'one box per ballot' },
   paused: { role: 'paused', cluster: 'two bars', lane: 'striped bar' },
   down: { role: 'down', cluster: 'cross', lane: 'dotted line after a cross' },
 };

@@ -23,6 +23,7 @@ import type { RuleId } from '../../checks/model/rule-book.ts';
 import { getFateTone, nameFate } from '../fates/describe-fate.ts';
 import { describeHarm, findGravestRule } from '../findings/describe-harm.ts';
 import { getRoleOrStatusLabel, namePromise } from '../wording/nodes.ts';
+import { listShownNodes } from '../wording/shown-nodes.ts';
 import { loadCaptions } from './load-captions.ts';
 
 /** The rules whose violation the nodes' rows show. They come before those that the calls already show. */
@@ -34,7 +35,7 @@ export async function loadEndState(ask: TraceQueryFunction): Promise<EndState> {
   // After its last caption, a run waits for its clients and shuts the nodes down.
   const atNs = (await loadCaptions(ask, durationNs)).at(-1)?.atNs ?? durationNs;
   const words = getVocabulary(protocol, coverage);
-  const { nodes } = await ask('stateAt', { atNs });
+  const nodes = listShownNodes((await ask('stateAt', { atNs })).nodes, coverage);
   const logs = await ask('logs', { atNs, firstIndex: 1, count: SHORT_LOG_ENTRIES_MAX });
   const { operations } = await ask('manualOperations', { limit: LISTED_FATES_MAX });
   const fates = await ask('fates', { operations: operations.map(({ id }) => id) });

@@ -4,7 +4,7 @@ import type {
   NodeState,
   ProtocolVocabulary,
 } from '../../api/index.ts';
-import { getMembershipStatus, RAFT_VOCABULARY } from '../../api/index.ts';
+import { getMembershipStatus, isMember, RAFT_VOCABULARY } from '../../api/index.ts';
 import { formatCount } from './format.ts';
 
 export { getClusterConfiguration, getClusterVoters } from '../../api/index.ts';
@@ -19,17 +19,32 @@ const STANDINGS: Record<MembershipStatus, string | null> = {
 
 /**
  * Returns a label for an unusual membership status: `joining`, `leaving`, `left` or `not a member`. Returns
- * null for ordinary voters and learners.
+ * null for ordinary voters and learners, unless they have not started, and therefore have no role that says so.
  */
 export function getMembershipLabel(node: NodeState, active: ActiveConfiguration | null): string | null {
+  if (isUnstartedMember(node)) return getMembershipStatus(node.configuration.configuration, node.id);
   if (active === null) return null;
   const standing = getMembershipStatus(active.configuration, node.id);
+  if (isBeingRemoved(node, active)) return 'leaving';
   if (standing === 'outsider' && node.lastIndex > 0) return 'left';
   return STANDINGS[standing];
 }
 
 export function isNonMember(node: NodeState, active: ActiveConfiguration | null): boolean {
-  return active !== null && getMembershipStatus(active.configuration, node.id) === 'outsider';
+  if (active === null || isUnstartedMember(node) || isBeingRemoved(node, active)) return false;
+  return !isMember(active.configuration, node.id);
+}
+
+/** True if the node still runs as a member, and its removal is not committed, so that a later leader may discard it. */
+function isBeingRemoved({ id, status, configuration: own }: NodeState, active: ActiveConfiguration): boolean {
+  const isRunningMember = status === 'running' && own !== null && isMember(own.configuration, id);
+  return isRunningMember && active.committed === false && !isMember(active.configuration, id);
+}
+
+/** True for a node that `listShownNodes` added. It has the configuration that lists it, which may not be committed. */
+function isUnstartedMember(node: NodeState): node is NodeState & { configuration: ActiveConfiguration } {
+  const { id, status, configuration: own } = node;
+  return status === 'absent' && own !== null && isMember(own.configuration, id);
 }
 
 /**

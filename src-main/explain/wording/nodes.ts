@@ -5,11 +5,16 @@ import { formatCount, pluralize } from './format.ts';
 
 /** Returns a node's role if it is running, and its status otherwise. */
 export function getRoleOrStatusLabel(
-  node: Pick<NodeState, 'status' | 'role'>,
+  node: Pick<NodeState, 'status' | 'role' | 'ownBallot'>,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
-  if (node.status === 'running') return words.roles[node.role];
+  if (node.status === 'running') return isOnlyAcceptor(node, words) ? words.voter : words.roles[node.role];
   return node.status === 'paused' ? words.paused : STATUS_LABELS[node.status];
+}
+
+/** Every voter of basic Paxos records the role `proposer`, but it is only an acceptor until it starts a ballot. */
+function isOnlyAcceptor(node: Pick<NodeState, 'role' | 'ownBallot'>, { isLed }: ProtocolVocabulary): boolean {
+  return !isLed && node.role !== 'learner' && node.ownBallot === undefined;
 }
 
 /**
@@ -38,7 +43,7 @@ export function describeNodeStatus(
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   const since = (ns: number): string => formatDuration(Math.max(0, atNs - ns));
-  const standing = words.roleIn(node.role, node.term);
+  const standing = isOnlyAcceptor(node, words) ? words.voter : words.roleIn(node.role, node.term);
   if (node.status === 'running') return `${standing} for ${since(node.roleSinceNs)}`;
   if (node.status === 'absent') return 'not started yet';
   if (node.status === 'starting') return `starting for ${since(node.statusSinceNs)}`;

@@ -50,12 +50,18 @@ export function findLeadersWithoutQuorum(
  */
 export function findPartitionSides(nodes: readonly NodeState[], faults: readonly ActiveFault[]): NodeGroups {
   const inForce = getClusterConfiguration(nodes);
-  const members = nodes.filter((node) => !isNonMember(node, inForce)).map(({ id }) => id);
+  // No partition lists the links of a node that has not started, so that node would seem to connect the sides.
+  const members = nodes
+    .filter((node) => node.status !== 'absent' && !isNonMember(node, inForce))
+    .map(({ id }) => id);
   const groups = findConnectedGroups(members, findBlockedLinks(faults));
   return isSingleGroup(groups) ? [] : groups;
 }
 
-/** Like `findLeadersWithoutQuorum`, with the quorum and the coverage of a run. */
+/**
+ * Like `findLeadersWithoutQuorum`, with the quorum and the coverage of a run. A hold is no obstacle, because a leader
+ * commits through the held messages that are delivered.
+ */
 export function findCutOffLeaders(
   nodes: readonly NodeState[],
   faults: readonly ActiveFault[],
@@ -63,7 +69,7 @@ export function findCutOffLeaders(
   coverage: Coverage,
 ): Set<NodeId> {
   // The faults of an unaligned history may not have been active at the displayed time.
-  const active = coverage.alignment === undefined ? faults : [];
+  const active = coverage.alignment === undefined ? faults.filter(({ type }) => type !== 'hold') : [];
   return findLeadersWithoutQuorum(nodes, active, readQuorums(options).commit);
 }
 

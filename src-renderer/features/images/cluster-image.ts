@@ -8,6 +8,7 @@ import {
   listCausesWithoutNode,
   type LogCause,
 } from '../../../src-main/explain/timeline/faults/log-causes.ts';
+import { listShownNodes } from '../../../src-main/explain/wording/shown-nodes.ts';
 import NodePicture from '../cluster/picture/NodePicture.vue';
 import { drawTopology, LABELLED_RATE_MAX, selectVisibleFlights } from '../cluster/topology/draw.ts';
 import { hasOneServingNode, locateClient } from '../cluster/topology/draw-client.ts';
@@ -39,7 +40,8 @@ export function renderClusterImage(
   run: RunTraits,
   tokens: DesignTokens,
 ): string {
-  const { nodes } = state;
+  const nodes = listShownNodes(state.nodes, run.coverage);
+  const shown = { nodes, faults: state.faults };
   const palette = createPalette(tokens, run.words, run.coverage);
   const size = { width: WIDTH_PX, height: nodeCount > 6 ? 692 : 512 };
   const content = measureBoxContent(
@@ -48,11 +50,11 @@ export function renderClusterImage(
   );
   const layout = layoutTopology(nodes.length, size, tokens.rem, content);
   const { box, units, centres } = layout;
-  const scene = buildScene(state, layout, size, tokens.rem);
+  const scene = buildScene(shown, layout, size, tokens.rem);
   const flights = selectVisibleFlights(scene, traffic.flights, rate === null ? 'paused' : 'playing');
   const isLabelled = rate === null || rate < LABELLED_RATE_MAX;
   const client = hasClient ? locateClient(nodes, traffic.operation, undefined, hasOneServingNode(run)) : null;
-  const models = buildNodeModels(state, state.atNs, run, causes, logs);
+  const models = buildNodeModels(shown, state.atNs, run, causes, logs);
   const corners = centres.map(({ x, y }) => ({ x: x - box.width / 2, y: y - box.height / 2 }));
 
   const background = drawSvgImage(size.width, size.height + CAPTION_PX, (context) => {

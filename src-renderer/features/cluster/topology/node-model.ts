@@ -127,8 +127,9 @@ export function buildNodeModels(
     const isUp = node.status === 'running' || node.status === 'paused';
     const tally =
       votes && `${votes.count} of ${votes.quorum} ${node.role === 'candidate' ? words.votes : ''}`.trim();
+    const isLogInDoubt = hasLostUnsyncedData(node, faults);
     const log =
-      node.logUntold === true || coverage.logs === 'none'
+      node.logUntold === true || coverage.logs === 'none' || isLogInDoubt
         ? null
         : readLogTail(withoutErasedLog(node, faults), logs, run.namesNoOps);
     const promise = isUp ? namePromise(node, words) : '';
@@ -143,7 +144,9 @@ export function buildNodeModels(
       term,
       note: isCutOff
         ? getCutOffLabel(words)
-        : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
+        : isLogInDoubt
+          ? 'log unknown'
+          : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
       summary: [
         describeNodeStatus(node, atNs, words),
         membership,
@@ -194,6 +197,13 @@ export function measureBoxContent(
     hasLog: coverage.logs !== 'none',
     extraWidth: Math.round(Math.min(96, Math.max(0, forName, forTerm))),
   };
+}
+
+/** True if the node is down after a power loss on a disk that skips fsyncs. Only its restart shows what has survived. */
+function hasLostUnsyncedData(node: NodeState, faults: ClusterState['faults']): boolean {
+  const has = (wanted: string): boolean =>
+    faults.some(({ type, targets }) => type === wanted && targets.includes(node.id));
+  return isNodeDown(node) && has('power-loss') && has('lying-disk');
 }
 
 /** Basic Paxos has no shared term. */
