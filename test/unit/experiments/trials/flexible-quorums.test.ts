@@ -1,10 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import Database from 'better-sqlite3';
 import { expect, it } from 'vitest';
+import { MEASURE_VIEWS_SQL } from '../../../../src-main/experiments/measures/sql.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
+import { queryScenario } from '../../../outages/simulate-scenario.ts';
 
 /** The accept quorum is two of four nodes, so values are chosen as long as two are up. */
 const experiment = parseExperiment(
@@ -45,3 +48,34 @@ it('a trial is measured with the quorum sizes that it runs with', async () => {
     rmSync(folder, { recursive: true });
   }
 });
+
+it.each([
+  ['a small accept quorum', { prepare: 4, accept: 2 }, ['n2', 'n3'], false],
+  ['a large accept quorum', { prepare: 2, accept: 4 }, ['n2', 'n3', 'n4'], true],
+])(
+  'with %s, the published SQL counts a partition as a second failover only if it takes that quorum',
+  async (_, quorums, side, isRemoved) => {
+    const rest = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => !side.includes(node));
+    const steps = [
+      { campaign: 'n1' },
+      { wait: 'n1 is leader' },
+      { workload: { clients: 2, perSecond: 50 } },
+      { after: '500ms', kill: 'n1' },
+      { campaign: 'n2' },
+      { wait: 'n2 is leader' },
+      { partition: { groups: [side, rest] }, for: '100ms' },
+      { after: '2s', end: 'run' },
+    ];
+    const scenario = {
+      cluster: { nodes: 5, protocol: 'paxos', awaitLeader: false, options: { quorums } },
+      steps,
+    };
+    const losses = await queryScenario(scenario, 1, async (_, file) => {
+      const database = new Database(file, { readonly: true });
+      const count = database.exec(MEASURE_VIEWS_SQL).prepare('SELECT count(*) FROM loss').pluck().get();
+      database.close();
+      return count;
+    });
+    expect(losses).toBe(isRemoved ? 2 : 1);
+  },
+);
