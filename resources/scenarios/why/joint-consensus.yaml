@@ -42,7 +42,7 @@ notes:
   - after: { wait: entry 2 durable on n2 }
     title: n1 and n2 switch to three voters
     text: >-
-      Entry 2 removes n4 and n5, so for n1 they have left. But a partition keeps that entry from the other three nodes,
+      Entry 2 removes n4 and n5, so n1 no longer counts them. But a partition keeps that entry from the other three nodes,
       which still count five voters.
     highlight: [n1, n2]
   - after: { put: { value: red } }

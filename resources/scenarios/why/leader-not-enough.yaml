@@ -75,7 +75,7 @@ notes:
   - after: { end: run }
     title: Each leader has its own value in slot 1
     text: >-
-      n3 accepted x=red from the old leader in ballot 1.n1, although it had promised 1.n2. Both writes were
+      n1 should have no quorum, because n3 has promised 1.n2. But n3 accepted x=red in ballot 1.n1. Both writes were
       acknowledged, and n1 and n2 have applied different values.
     highlight: [log]
 

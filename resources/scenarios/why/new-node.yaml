@@ -68,5 +68,5 @@ notes:
     title: A voter that lags blocks writes
     text: >-
       Entry 4 makes n4 a voter too early, so n1 now needs three of four voters. n4 has not received that entry,
-      and still appears as a learner. x=green waits until n4 catches up or n3 returns.
+      so it cannot help to commit. x=green waits until n4 catches up or n3 returns.
     highlight: [n1.log, n4]

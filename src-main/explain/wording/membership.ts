@@ -36,8 +36,13 @@ export function isNonMember(node: NodeState, active: ActiveConfiguration | null)
 }
 
 /** True if the node still runs as a member, and its removal is not committed, so that a later leader may discard it. */
-function isBeingRemoved({ id, status, configuration: own }: NodeState, active: ActiveConfiguration): boolean {
-  const isRunningMember = status === 'running' && own !== null && isMember(own.configuration, id);
+function isBeingRemoved(
+  { id, role, status, configuration: own }: NodeState,
+  active: ActiveConfiguration,
+): boolean {
+  // A leader that removes itself leads until the change is committed.
+  const isRunningMember =
+    status === 'running' && (role === 'leader' || (own !== null && isMember(own.configuration, id)));
   return isRunningMember && active.committed === false && !isMember(active.configuration, id);
 }
 

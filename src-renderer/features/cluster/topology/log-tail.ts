@@ -1,6 +1,7 @@
 /** The last entries of a node's log, and how they fit into its box. */
-import { findLogRangeAtIndex, measureColumns } from '../../../../src-main/api/index.ts';
+import { findLogRangeAtIndex, isNodeDown, measureColumns } from '../../../../src-main/api/index.ts';
 import type {
+  ActiveFault,
   LogIndex,
   NodeLogsSlice,
   NodeState,
@@ -72,6 +73,24 @@ export function readLogTail(node: NodeState, logs: NodeLogsSlice | null, namesNo
     isCommitted: known?.[index - 1] ?? index <= commit,
     value: getShownValue(labels[index - 1], namesNoOps),
   }));
+}
+
+/**
+ * Removes the entries that a node had only in memory when it lost power. Returns null if only its restart will show
+ * what has survived: on a disk that skips fsyncs, or if the fault keeps a part of the unsynced data.
+ */
+export function dropLostEntries(
+  log: LogTail,
+  node: NodeState,
+  faults: readonly ActiveFault[],
+): LogTail | null {
+  const own = faults.filter(({ targets }) => targets.includes(node.id));
+  const loss = own.find(({ type }) => type === 'power-loss');
+  if (loss === undefined || !isNodeDown(node)) return log;
+  if (own.some(({ type }) => type === 'lying-disk')) return null;
+  if (log.lastIndex <= node.durableIndex) return log;
+  if (!('kept' in loss.parameters) || loss.parameters.kept !== 0) return null;
+  return { cells: log.cells.filter(({ index }) => index <= node.durableIndex), lastIndex: node.durableIndex };
 }
 
 function listCells(

@@ -39,7 +39,7 @@ import {
 } from '../../../../src-main/explain/wording/nodes.ts';
 import { findCutOffLeaders } from '../../faults/sides-store.ts';
 import type { BoxContent } from './layout.ts';
-import { describeLogEnd, describeValues, readLogTail, type LogTail } from './log-tail.ts';
+import { describeLogEnd, describeValues, dropLostEntries, readLogTail, type LogTail } from './log-tail.ts';
 
 export interface NodeModel {
   readonly node: NodeState;
@@ -62,7 +62,7 @@ export interface NodeModel {
   readonly isTimerOff: boolean;
   /** A candidate's votes. Null for other nodes, and if the trace does not record every vote. */
   readonly votes: { readonly count: number; readonly quorum: number; readonly text: string } | null;
-  /** The last entries. Null if the trace does not record the log. */
+  /** The last entries. Null if the log is unknown. */
   readonly log: LogTail | null;
   /** The active faults on the node, other than those that its status already shows. */
   readonly faults: string;
@@ -127,11 +127,11 @@ export function buildNodeModels(
     const isUp = node.status === 'running' || node.status === 'paused';
     const tally =
       votes && `${votes.count} of ${votes.quorum} ${node.role === 'candidate' ? words.votes : ''}`.trim();
-    const isLogInDoubt = hasLostUnsyncedData(node, faults);
-    const log =
-      node.logUntold === true || coverage.logs === 'none' || isLogInDoubt
-        ? null
-        : readLogTail(withoutErasedLog(node, faults), logs, run.namesNoOps);
+    const isLogRecorded = node.logUntold !== true && coverage.logs !== 'none';
+    const log = isLogRecorded
+      ? dropLostEntries(readLogTail(withoutErasedLog(node, faults), logs, run.namesNoOps), node, faults)
+      : null;
+    const isLogInDoubt = isLogRecorded && log === null;
     const promise = isUp ? namePromise(node, words) : '';
     const term = promise || (isUp ? nameTerm(node, words) : '');
     const word = [isCutOff ? getCutOffLabel(words) : getRoleOrStatusLabel(node, words), membership]
@@ -197,13 +197,6 @@ export function measureBoxContent(
     hasLog: coverage.logs !== 'none',
     extraWidth: Math.round(Math.min(96, Math.max(0, forName, forTerm))),
   };
-}
-
-/** True if the node is down after a power loss on a disk that skips fsyncs. Only its restart shows what has survived. */
-function hasLostUnsyncedData(node: NodeState, faults: ClusterState['faults']): boolean {
-  const has = (wanted: string): boolean =>
-    faults.some(({ type, targets }) => type === wanted && targets.includes(node.id));
-  return isNodeDown(node) && has('power-loss') && has('lying-disk');
 }
 
 /** Basic Paxos has no shared term. */

@@ -109,15 +109,33 @@ it('calls a node of basic Paxos an acceptor until it starts a ballot', async () 
   expect(pictures[0]?.[1]?.summary).toMatch(/^acceptor for /);
 });
 
-it.each<[NodeState['status'], string[], boolean]>([
-  ['killed', ['lying-disk', 'power-loss'], false],
-  ['killed', ['power-loss'], true],
-  ['killed', ['lying-disk', 'kill'], true],
-  ['running', ['lying-disk', 'power-loss'], true],
-])('shows the log of a %s node under %j only if it is known: %s', (status, types, isKnown) => {
-  const nodes = [node('n1', { status, lastIndex: 1, log: [{ first: 1, last: 1, term: 1 }] })];
-  const [model] = buildNodeModels({ nodes, faults: types.map((type) => fault(type, 'n1')) }, 0, RAFT);
-  expect([model?.log !== null, model?.note !== 'log unknown']).toEqual([isKnown, isKnown]);
+describe('the log of a node that lost power', () => {
+  const loss = (kept: number): ActiveFault => ({ ...fault('power-loss', 'n1'), parameters: { kept } });
+  const lying = fault('lying-disk', 'n1');
+
+  it.each<[string, NodeState['status'], number, ActiveFault[], number | null]>([
+    ['is unknown on a disk that skips fsyncs', 'killed', 2, [lying, loss(0)], null],
+    ['is unknown if a part of the unsynced data survives', 'killed', 1, [loss(0.5)], null],
+    ['lacks the unsynced entries', 'killed', 1, [loss(0)], 1],
+    ['is whole if it was synced', 'killed', 2, [loss(0.5)], 2],
+    ['is whole until the power fails', 'running', 1, [lying, loss(0)], 2],
+    ['is whole after a mere kill', 'killed', 2, [lying, fault('kill', 'n1')], 2],
+  ])('%s', (_, status, durableIndex, faults, length) => {
+    const nodes = [node('n1', { status, durableIndex, lastIndex: 2, log: [{ first: 1, last: 2, term: 1 }] })];
+    const [model] = buildNodeModels({ nodes, faults }, 0, RAFT);
+    expect(model?.log?.cells.length ?? null).toBe(length);
+    expect(model?.note).toBe(length === null ? 'log unknown' : '');
+  });
+
+  it('lacks the entry that the node acknowledged too early', async () => {
+    const { pictures } = await play('why/persist-entries');
+    expect(pictures[0]?.map(({ log }) => log?.lastIndex)).toEqual([1, 0, 0]);
+  });
+});
+
+it('shows a leader that removes itself as leaving, until the change is committed', async () => {
+  const { pictures } = await play('why/removed-leader');
+  expect(pictures.map((nodes) => nodes[0]?.membership)).toEqual(['leaving', 'left', 'left']);
 });
 
 it('ends the fix of the snapshot loop with a follower that is no longer behind', async () => {
