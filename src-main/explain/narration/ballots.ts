@@ -3,8 +3,15 @@ import { formatMilliseconds, formatWrite } from '../../api/index.ts';
 import type { LogIndex, Term, WriteFate } from '../../api/index.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { findCompetingProposers } from '../wording/ballots.ts';
-import { formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
-import { describeRefusals, loadRefusals } from './refusals.ts';
+import {
+  formatNodes,
+  joinSentences,
+  loadEvents,
+  quoteReason,
+  type Happening,
+  type NarrationSource,
+} from './happening.ts';
+import { describeRefusals, loadRefusals, quoteRefusals } from './refusals.ts';
 
 type SlotEvent = EventOf<'ballot' | 'vote' | 'accept'>;
 type BallotEvent = EventOf<'ballot'>;
@@ -37,13 +44,17 @@ export async function loadBallotHappenings(source: NarrationSource): Promise<Hap
   const preempted = ballots.findLast(({ stage }) => stage === 'outbid');
   const progress = describeProgress(source, highest, events);
   const progressNs = events.findLast((event) => getBallot(event) === highest.ballot)?.atNs ?? highest.atNs;
+  const proposal = findProposal(events, highest.ballot);
+  const reasons = proposal ? [quoteReason(proposal)] : [];
   let text = progress;
   if (refusal && refusal.atNs > Math.max(progressNs, preempted?.atNs ?? 0)) {
     const alike = refusals.filter(
       ({ term, what, reason }) => term === refusal.term && what === refusal.what && reason === refusal.reason,
     );
-    text = joinSentences(progress, describeRefusals(alike, `rejected ${refusal.peer}'s ${refusal.what}`));
-  } else if (preempted && findProposal(events, highest.ballot) === undefined)
+    const refused = quoteRefusals(alike);
+    reasons.push(...refused);
+    text = joinSentences(progress, describeRefusals(refused, `rejected ${refusal.peer}'s ${refusal.what}`));
+  } else if (preempted && proposal === undefined)
     text = joinSentences(describePreemption(source, preempted, events), progress);
   return [
     {
@@ -51,6 +62,7 @@ export async function loadBallotHappenings(source: NarrationSource): Promise<Hap
       subject: highest.ballot,
       atNs: Math.max(events.at(-1)?.atNs ?? 0, refusal?.atNs ?? 0),
       text,
+      reasons,
       brief: `${highest.source} prepared ${words.named(highest.ballot)} for slot ${slot}.`,
       openSinceNs: begun[0]?.atNs ?? highest.atNs,
     },
@@ -86,7 +98,7 @@ function describeProgress(source: NarrationSource, begun: BallotEvent, events: r
     return `${proposer} prepared ${name}${promised && `, and ${promised} promised`}.`;
   }
   const accepted = listOthers('accept');
-  const why = proposal.reasonCode === 'own-value' ? '' : ', because an acceptor had already accepted it';
+  const why = proposal.reasonCode === 'own-value' ? '' : `, which is ${proposal.reason}`;
   return joinSentences(
     `In ${name}, ${proposer} ${describeProposal(source, proposal, events)}${why}.`,
     accepted && `${accepted} accepted the proposal.`,
@@ -105,7 +117,7 @@ function describePreemption(
   return `${start} was preempted by ${rival}${pauseMs > 0 ? ` and backed off for ${formatMilliseconds(pauseMs)}` : ''}.`;
 }
 
-/** Returns a predicate such as `had to adopt n2's value colour=green`. */
+/** Returns a predicate such as `adopted n2's value colour=green`. */
 function describeProposal(
   source: NarrationSource,
   proposal: BallotEvent,
@@ -117,10 +129,8 @@ function describeProposal(
   const label = write ? ` ${formatWrite(write, 'label')}` : '';
   if (reasonCode === 'own-value') return `proposed its own value${label}`;
   const creator = write?.entry?.createdBy;
-  if (!creator) return `had to adopt an earlier value${label}`;
-  return creator === proposal.source
-    ? `had to keep its value${label}`
-    : `had to adopt ${creator}'s value${label}`;
+  if (!creator) return `adopted an earlier value${label}`;
+  return creator === proposal.source ? `kept its value${label}` : `adopted ${creator}'s value${label}`;
 }
 
 function findWrite({ writes }: NarrationSource, slot: LogIndex, term: Term): WriteFate | undefined {

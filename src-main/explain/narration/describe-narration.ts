@@ -35,7 +35,7 @@ export function describeNarration(time: NarratedTime): string {
   const contest = words.isLed ? null : findCompetingProposers(state.nodes);
   const competing = contest && `${formatList(contest.nodes)} are competing for slot ${contest.slot}`;
   if (narration === null || latest === undefined) {
-    if (held) return joinSentences(held, narration?.pending);
+    if (held) return joinSentences(held, narration?.pending?.text);
     if (contest) return `${competing}; the highest ballot is ${words.number(contest.highest)}.`;
     // An incident that is no outage leaves open whether the cluster works. A pending write matters more.
     const isBrief = (incident !== null && isOutage(incident)) || Boolean(narration?.pending);
@@ -44,7 +44,7 @@ export function describeNarration(time: NarratedTime): string {
       incident?.sentence,
       narration?.catchUp?.text,
       describeState(state, info),
-      narration?.pending,
+      narration?.pending?.text,
     );
   }
 
@@ -55,7 +55,7 @@ export function describeNarration(time: NarratedTime): string {
     (latest.topic === 'candidacy' && findRunningLeader(state.nodes) !== undefined);
   const standing =
     describeMissingQuorum(state, info) ??
-    (narration.pending ||
+    (narration.pending?.text ||
       held ||
       describeStuckLeader(state, info, words) ||
       (isLeaderOpen && describeClusterState(state, info)));

@@ -1,17 +1,19 @@
 /** Narrates the elections of Raft and Multi-Paxos, and the end of a leadership. */
-import { formsQuorum, hasBallots, readQuorums } from '../../api/index.ts';
-import type { NodeId, Term } from '../../api/index.ts';
+import { countQuorum, formsQuorum, hasBallots, readQuorums } from '../../api/index.ts';
+import type { NodeId, Term, Voters } from '../../api/index.ts';
 import type { EventOf } from '../../trace/model/events.ts';
-import { getClusterConfiguration } from '../wording/membership.ts';
+import { loadDecidingVoters } from './counts.ts';
 import {
   formatNodes,
   formatReason,
   joinSentences,
   loadEvents,
+  quoteReason,
   type Happening,
+  type NarratedCount,
   type NarrationSource,
 } from './happening.ts';
-import { describeRefusals, loadRefusals } from './refusals.ts';
+import { describeRefusals, loadRefusals, quoteRefusals } from './refusals.ts';
 import { canReachQuorum, isCutOff } from './standing.ts';
 import { formatWrites } from './writes.ts';
 
@@ -23,11 +25,10 @@ export async function loadElectionHappenings(source: NarrationSource): Promise<H
   const roles = await loadEvents(source, { kinds: ['role'], notable: true });
   const wonAt = roles.findLastIndex(({ to }) => to === 'leader');
   const happenings = await Promise.all([
-    loadStepDown(source, roles),
     loadWin(source, roles.slice(0, wonAt + 1)),
     loadCandidacy(source, roles.slice(wonAt + 1).filter(isCandidacy), roles),
   ]);
-  return happenings.filter((happening) => happening !== null);
+  return [findStepDown(roles), ...happenings].filter((happening) => happening !== null);
 }
 
 function isCandidacy({ to }: RoleEvent): boolean {
@@ -82,18 +83,23 @@ async function loadCandidacy(
     ? `prepared ${words.named(term)}`
     : `asked for ${isPre ? 'pre-votes for' : 'votes in'} ${words.named(term)}`;
   const brief = `${formatNodes(candidates)}${timedOut} ${request}.`;
+  const polls = await Promise.all(
+    rivals.map(async (one) => ({ candidate: one.source, voters: await loadDecidingVoters(source, one) })),
+  );
+  const counts = polls.map((poll) => countVotes(source, poll, votes));
+  const reasons = quoteRefusals(refusals);
   const text = joinSentences(
     brief,
-    describeVotes(votes, candidates, isPre ? 'agreed' : isPaxos(source) ? 'promised' : null),
-    describeRefusals(refusals, isPaxos(source) ? 'rejected it' : 'refused'),
-    isSplit(source, votes, candidates) && 'The vote was split.',
+    describeVotes(counts, isPre ? 'agreed' : isPaxos(source) ? 'promised' : null),
+    describeRefusals(reasons, isPaxos(source) ? 'rejected it' : 'refused'),
+    isSplit(source, votes, polls) && 'The vote was split.',
   );
   const faultNs = Math.max(0, ...state.faults.map(({ startedNs }) => startedNs));
   const firstFutile = isFutile(latest) && candidacies.find((one) => one.atNs >= faultNs && isFutile(one));
   const atNs = firstFutile
     ? firstFutile.atNs
     : Math.max(...[latest, ...votes, ...refusals].map((one) => one.atNs));
-  return { topic: 'candidacy', subject: term, atNs, text, brief, openSinceNs: first.atNs };
+  return { topic: 'candidacy', subject: term, atNs, text, brief, counts, reasons, openSinceNs: first.atNs };
 }
 
 function isPaxos({ info }: NarrationSource): boolean {
@@ -104,6 +110,23 @@ interface CastVote {
   readonly voter: NodeId;
   readonly candidate: NodeId;
   readonly atNs: number;
+}
+
+/** A candidate, and the voters whose votes it counts. */
+interface Poll {
+  readonly candidate: NodeId;
+  readonly voters: Voters;
+}
+
+function countVotes(
+  { info }: NarrationSource,
+  { candidate, voters }: Poll,
+  votes: readonly CastVote[],
+): NarratedCount {
+  const count = countQuorum(voters, readQuorums(info.options).elect, (node) =>
+    votes.some((vote) => vote.voter === node && vote.candidate === candidate),
+  );
+  return { subject: candidate, ...count };
 }
 
 /** A voter does not record a pre-vote, so the pre-votes are those that `preCandidate` has counted. */
@@ -123,35 +146,27 @@ async function loadVotes(
   );
 }
 
-function describeVotes(
-  votes: readonly CastVote[],
-  candidates: readonly NodeId[],
-  verb: string | null,
-): string {
-  const clauses = candidates.flatMap((candidate) => {
-    const voters = votes.filter((vote) => vote.candidate === candidate && vote.voter !== candidate);
+function listOtherVoters({ subject, sets }: NarratedCount): NodeId[] {
+  return [...new Set(sets.flatMap(({ counted }) => counted))].filter((voter) => voter !== subject);
+}
+
+function describeVotes(counts: readonly NarratedCount[], verb: string | null): string {
+  const clauses = counts.flatMap((count) => {
+    const voters = listOtherVoters(count);
     if (voters.length === 0) return [];
-    const whom = candidates.length === 1 ? 'it' : candidate;
-    return `${formatNodes(voters.map(({ voter }) => voter))} ${verb ?? `voted for ${whom}`}`;
+    return `${formatNodes(voters)} ${verb ?? `voted for ${counts.length === 1 ? 'it' : count.subject}`}`;
   });
   return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;
 }
 
 /** True if every candidate has lost too many votes to its rivals to win. */
-function isSplit(
-  { state, info }: NarrationSource,
-  votes: readonly CastVote[],
-  candidates: readonly NodeId[],
-): boolean {
-  const voters = getClusterConfiguration(state.nodes)?.configuration ?? {
-    voters: state.nodes.map(({ id }) => id),
-    outgoing: [],
-  };
-  const canWin = (candidate: NodeId): boolean =>
-    formsQuorum(voters, readQuorums(info.options).elect, (node) =>
-      votes.every((vote) => vote.voter !== node || vote.candidate === candidate),
-    );
-  return candidates.length > 1 && !candidates.some(canWin);
+function isSplit({ info }: NarrationSource, votes: readonly CastVote[], polls: readonly Poll[]): boolean {
+  const canWin = ({ candidate, voters }: Poll): boolean =>
+    formsQuorum(voters, readQuorums(info.options).elect, (node) => {
+      const cast = votes.filter(({ voter }) => voter === node);
+      return cast.length === 0 || cast.some((vote) => vote.candidate === candidate);
+    });
+  return polls.length > 1 && !polls.some(canWin);
 }
 
 /** @param roles The role changes up to the latest win. */
@@ -168,20 +183,28 @@ async function loadWin(source: NarrationSource, roles: readonly RoleEvent[]): Pr
     loadEvents(source, { kinds: ['tally'], sources: [leader], term }, fromNs, atNs),
     loadRefusals(source, VOTE_REQUESTS, fromNs, atNs),
   ]);
-  const voters = tallies.flatMap(({ voter, granted, pre }) =>
-    granted && !pre && voter !== leader ? voter : [],
+  const count = countVotes(
+    source,
+    { candidate: leader, voters: await loadDecidingVoters(source, won) },
+    tallies.flatMap(({ voter, granted, pre }) => (granted && !pre ? { voter, candidate: leader, atNs } : [])),
   );
+  const voters = listOtherVoters(count);
   const timedOut = candidacy !== undefined && hasTimedOut(candidacy, roles);
   const votes = voters.length === 1 ? `a ${words.vote}` : words.votes;
   const support = voters.length === 0 ? '' : ` with ${votes} from ${formatNodes(voters)}`;
   const became = `became the leader of ${words.named(term)}`;
   const adoption = describeAdoption(source, won);
-  const own = refusals.filter((one) => one.peer === leader && one.term === term);
-  const rest = joinSentences(describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused'), adoption);
+  const reasons = quoteRefusals(refusals.filter((one) => one.peer === leader && one.term === term));
+  const rest = joinSentences(
+    describeRefusals(reasons, isPaxos(source) ? 'rejected it' : 'refused'),
+    adoption,
+  );
   return {
     topic: 'elected',
     subject: term,
     atNs,
+    counts: [count],
+    reasons,
     text: joinSentences(`${leader}${timedOut ? ' timed out and' : ''} ${became}${support}.`, rest),
     brief: joinSentences(`${leader} ${became}.`, adoption),
     sequel: joinSentences(
@@ -201,22 +224,13 @@ function describeAdoption({ state, writes }: NarrationSource, { source: leader, 
     ),
   );
   if (adopted.length === 0) return '';
-  return `${leader} had to adopt ${formatWrites(adopted)} from an earlier ballot.`;
+  return `${leader} adopted ${formatWrites(adopted)} from an earlier ballot.`;
 }
 
-async function loadStepDown(source: NarrationSource, roles: readonly RoleEvent[]): Promise<Happening | null> {
+function findStepDown(roles: readonly RoleEvent[]): Happening | null {
   const event = roles.findLast(({ from, to }) => from === 'leader' && to !== 'leader');
   if (event === undefined) return null;
-  const { words } = source;
-  const { source: node, atNs, reason } = event;
-  const cause =
-    event.cause === undefined ? undefined : (await source.ask('event', { id: event.cause }))?.event;
-  const ledTerm = roles.findLast(
-    (one) => one.source === node && one.to === 'leader' && one.atNs <= atNs,
-  )?.term;
-  const why =
-    cause?.kind === 'deliver' && ledTerm !== undefined && cause.term > ledTerm
-      ? ` when it learned of ${words.named(cause.term)}`
-      : `: ${formatReason(reason)}`;
-  return { topic: 'step-down', subject: atNs, atNs, text: `${node} stepped down${why}.` };
+  const quoted = quoteReason(event);
+  const text = `${quoted.node} stepped down: ${formatReason(quoted.reason)}.`;
+  return { topic: 'step-down', subject: event.atNs, atNs: event.atNs, text, reasons: [quoted] };
 }

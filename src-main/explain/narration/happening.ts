@@ -7,10 +7,12 @@ import type {
   Nanoseconds,
   NodeId,
   ProtocolVocabulary,
+  QuorumCount,
   TraceInfo,
   TraceQueryFunction,
   WriteFate,
 } from '../../api/index.ts';
+import type { TransitionReason } from '../../consensus/reasons.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { sortNodes } from '../elections/describe-round.ts';
 
@@ -25,6 +27,17 @@ export type Topic =
   | 'committed'
   | 'removed';
 
+/** The reason that a node recorded for one of its decisions. */
+export interface QuotedReason extends Pick<TransitionReason, 'reason' | 'reasonCode'> {
+  readonly node: NodeId;
+}
+
+/** The voters that have stored a write, or that have voted for a candidate. */
+export interface NarratedCount extends QuorumCount {
+  /** The operation of the write, or the candidate. */
+  readonly subject: string;
+}
+
 /** One thing that has happened. Its texts are in the past tense, so they stay true. */
 export interface Happening {
   readonly topic: Topic;
@@ -38,6 +51,10 @@ export interface Happening {
   readonly brief?: string;
   /** For an election: the text that follows the sentence of its failover. */
   readonly sequel?: string;
+  /** The counts from which the texts are printed. */
+  readonly counts?: readonly NarratedCount[];
+  /** The reasons from which the texts are printed. */
+  readonly reasons?: readonly QuotedReason[];
   /** When it began. Set only while it is in progress. */
   readonly openSinceNs?: Nanoseconds;
 }
@@ -74,9 +91,19 @@ export function formatNodes(nodes: readonly NodeId[]): string {
   return formatList(sortNodes(nodes));
 }
 
+export function quoteReason({
+  source,
+  reason,
+  reasonCode,
+}: { readonly source: NodeId } & TransitionReason): QuotedReason {
+  return { node: source, reason, ...(reasonCode && { reasonCode }) };
+}
+
 /** Adds the subject that some recorded reasons lack, such as `has not heard from a quorum`. */
 export function formatReason(reason: string, subject = 'it'): string {
-  return reason.replace(/^(?:has |(?=heard |already ))/, `${subject} had `);
+  return reason
+    .replace(/^(?:has |(?=heard |already ))/, `${subject} had `)
+    .replace(/^(?=[A-Z]\w+ for (?:term|ballot) \S+ from )/, `${subject} had received `);
 }
 
 export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {

@@ -13,7 +13,7 @@ import { loadBallotHappenings } from './ballots.ts';
 import { loadElectionHappenings } from './elections.ts';
 import { loadCatchUp, loadFaultHappenings, type CatchUp } from './faults.ts';
 import { TOGETHER_NS, type Happening, type NarrationSource } from './happening.ts';
-import { describePendingWrites } from './standing.ts';
+import { describePendingWrites, type PendingWrites } from './standing.ts';
 import { loadWriteHappenings } from './writes.ts';
 
 export interface Narration {
@@ -22,8 +22,7 @@ export interface Narration {
   readonly happenings: readonly Happening[];
   /** Set if the first happening is a recovery, after which nodes had to catch up. */
   readonly catchUp: CatchUp | null;
-  /** A sentence in the present tense about writes that are not committed, or an empty text. */
-  readonly pending: string;
+  readonly pending: PendingWrites | null;
   /** The labels of the writes that the texts may name, such as `lamp=red`. */
   readonly labels: readonly string[];
 }
@@ -109,7 +108,15 @@ export function getNarrationKey(
       node.role === 'proposer' || [node.term, node.votedFor, node.votes, node.leader, node.log.at(-1)?.term],
       isLoaded
         ? isElecting && node.error
-        : [node.term, node.error, node.ownBallot, node.log, node.commit, node.lastSyncNs],
+        : [
+            node.term,
+            node.error,
+            node.ownBallot,
+            node.configuration?.index,
+            node.log,
+            node.commit,
+            node.lastSyncNs,
+          ],
     ]),
   ]);
 }

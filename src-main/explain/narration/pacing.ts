@@ -13,7 +13,7 @@ const FREQUENT_TOPICS: readonly Topic[] = ['candidacy', 'ballot', 'stored', 'com
 /** Returns how much longer `shown` stays. A narration that arrives meanwhile takes the place of `next`. */
 export function getHoldMs(shown: Narration, next: Narration, shownForMs: number): number {
   const [before, latest] = [shown.happenings.at(-1), next.happenings.at(-1)];
-  const isOutdated = shown.pending !== '' && shown.pending !== next.pending;
+  const isOutdated = shown.pending !== null && shown.pending.text !== next.pending?.text;
   if (latest === undefined || isOutdated) return 0;
   const openMs = latest.openSinceNs === undefined ? Infinity : (next.atNs - latest.openSinceNs) / 1e6;
   const isAnother =

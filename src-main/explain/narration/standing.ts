@@ -3,8 +3,9 @@ import { canCommit, formatWrite, hasBallots, readQuorums } from '../../api/index
 import type { ClusterState, NodeId, NodeState, ProtocolVocabulary, TraceInfo } from '../../api/index.ts';
 import { blocksLink } from '../../trace/model/faults/effects.ts';
 import { formatLinkName } from '../../trace/model/faults/links.ts';
-import type { Happening, NarrationSource } from './happening.ts';
-import { formatShare, formatWrites } from './writes.ts';
+import { countCopies, formatShare } from './counts.ts';
+import type { Happening, NarratedCount, NarrationSource } from './happening.ts';
+import { formatWrites } from './writes.ts';
 
 export function isCutOff(from: NodeId, to: NodeId, { faults }: ClusterState): boolean {
   return faults.some((fault) => fault.targets.includes(formatLinkName(from, to)) && blocksLink(fault));
@@ -27,8 +28,19 @@ function listStuckLeaders(state: ClusterState, info: TraceInfo): NodeState[] {
   );
 }
 
+/** What a narration says about writes that are not committed. */
+export interface PendingWrites {
+  /** A sentence in the present tense. */
+  readonly text: string;
+  /** The count from which the text is printed, if it has one. */
+  readonly count?: NarratedCount;
+}
+
 /** Describes the pending writes of a leader that cannot commit, or else the one that most nodes have. */
-export function describePendingWrites(source: NarrationSource, latest: Happening | undefined): string {
+export function describePendingWrites(
+  source: NarrationSource,
+  latest: Happening | undefined,
+): PendingWrites | null {
   const { writes, words, state, info } = source;
   const pending = writes.filter(({ fate }) => fate === 'pending');
   for (const leader of listStuckLeaders(state, info)) {
@@ -36,20 +48,24 @@ export function describePendingWrites(source: NarrationSource, latest: Happening
     if (own.length === 0) continue;
     const commit = (what: string): string =>
       hasBallots(info.protocol) ? `get ${what} chosen` : `commit ${what}`;
-    return own.length === 1 && own[0]?.operation === latest?.subject
-      ? `${leader.id} cannot ${commit('it')} without a quorum.`
-      : `${leader.id} still cannot ${commit(formatWrites(own))}.`;
+    const text =
+      own.length === 1 && own[0]?.operation === latest?.subject
+        ? `${leader.id} cannot ${commit('it')} without a quorum.`
+        : `${leader.id} still cannot ${commit(formatWrites(own))}.`;
+    return { text };
   }
   const write =
     pending.find(({ operation }) => operation === latest?.subject) ??
     pending.toSorted((a, b) => a.nodes.length - b.nodes.length).at(-1);
-  if (write === undefined || latest?.topic === 'ballot') return '';
+  if (write === undefined || latest?.topic === 'ballot') return null;
   const isReplaced = write.replacedBy?.isCommitted === true;
-  if (write.operation === latest?.subject && !isReplaced) return `It is not ${words.committed} yet.`;
+  if (write.operation === latest?.subject && !isReplaced)
+    return { text: `It is not ${words.committed} yet.` };
   const rest = isReplaced
     ? `another ${words.value} is ${words.committed} in its place`
     : `is not ${words.committed}`;
-  return `${formatWrite(write, 'label')} is on ${formatShare(write.nodes.length, state)}, but ${rest}.`;
+  const count = countCopies(source, write);
+  return { text: `${formatWrite(write, 'label')} is on ${formatShare(count, source)}, but ${rest}.`, count };
 }
 
 /** Describes a running leader that a later leader has replaced, or that is cut off from its quorum. */

@@ -1,8 +1,16 @@
 /** Narrates what was stored, committed and removed. Every statement about a write comes from its fate. */
 import { formatList, formatWrite, hasBallots, pluralize } from '../../api/index.ts';
-import type { ClusterState, Nanoseconds, WriteFate } from '../../api/index.ts';
-import { spellCount, spellNumber } from '../../text/words.ts';
-import { formatNodes, loadEvents, TOGETHER_NS, type Happening, type NarrationSource } from './happening.ts';
+import type { Nanoseconds, WriteFate } from '../../api/index.ts';
+import { spellCount } from '../../text/words.ts';
+import { countCopies, formatShare, loadDecidingVoters } from './counts.ts';
+import {
+  formatNodes,
+  loadEvents,
+  quoteReason,
+  TOGETHER_NS,
+  type Happening,
+  type NarrationSource,
+} from './happening.ts';
 
 const NAMED_WRITES_MAX = 2;
 
@@ -18,13 +26,6 @@ export function formatWrites(writes: readonly WriteFate[]): string {
   return isNamed ? formatList(labels) : spellCount(writes.length, 'write');
 }
 
-/** Returns a phrase such as `three of five nodes`. */
-export function formatShare(count: number, { nodes }: ClusterState): string {
-  const all = spellCount(nodes.length, 'node');
-  if (count !== nodes.length) return `${spellNumber(count)} of ${all}`;
-  return count === 1 ? 'the only node' : count === 2 ? 'both nodes' : `all ${all}`;
-}
-
 function findLatest(
   writes: readonly WriteFate[],
   time: 'storedNs' | 'committedNs' | 'removedNs',
@@ -33,7 +34,8 @@ function findLatest(
   return timed.sort((a, b) => a.atNs - b.atNs).at(-1);
 }
 
-function findStored({ writes, words, state, info }: NarrationSource): Happening | null {
+function findStored(source: NarrationSource): Happening | null {
+  const { writes, words, info } = source;
   const latest = findLatest(
     writes.filter(({ fate }) => fate === 'pending'),
     'storedNs',
@@ -43,15 +45,24 @@ function findStored({ writes, words, state, info }: NarrationSource): Happening 
   if (!latest || !entry?.createdBy || !words.isLed) return null;
   const { write, atNs } = latest;
   const label = formatWrite(write, 'label');
-  const share = formatShare(write.mostNodes, state);
+  const count = countCopies(source, write);
+  const share = formatShare(count, source);
   const text = !hasBallots(info.protocol)
     ? `${entry.createdBy} received ${label} and stored it on ${share}.`
     : `${entry.createdBy} proposed ${label} for slot ${entry.index}, and ${share} accepted it.`;
-  return { topic: 'stored', subject: write.operation, atNs, text, brief: '', openSinceNs: atNs };
+  return {
+    topic: 'stored',
+    subject: write.operation,
+    atNs,
+    text,
+    brief: '',
+    counts: [count],
+    openSinceNs: atNs,
+  };
 }
 
 async function loadCommitted(source: NarrationSource): Promise<Happening | null> {
-  const { writes, state, info } = source;
+  const { writes, info } = source;
   const latest = findLatest(
     writes.filter(({ fate }) => fate === 'committed'),
     'committedNs',
@@ -60,23 +71,27 @@ async function loadCommitted(source: NarrationSource): Promise<Happening | null>
   if (!latest || !entry) return null;
   const { write, atNs } = latest;
   const label = formatWrite(write, 'label');
-  const share = formatShare(write.mostNodes, state);
+  // A later leader than the entry's creator may have committed it.
+  const commits = hasBallots(info.protocol)
+    ? []
+    : await loadEvents(source, { kinds: ['commit'] }, atNs, atNs);
+  const commit = commits.find(({ from, to }) => from < entry.index && entry.index <= to);
+  const voters = commit && (await loadDecidingVoters(source, commit));
+  const count = countCopies(source, write, voters);
+  const share = formatShare(count, source);
   const end = write.tookEffect === false ? ', but it changed nothing.' : '.';
-  const happening = { topic: 'committed', subject: write.operation, atNs } as const;
+  const happening = { topic: 'committed', subject: write.operation, atNs, counts: [count] } as const;
   if (hasBallots(info.protocol)) {
     const chosen = `${entry.createdBy === null ? '' : `${entry.createdBy}'s value `}${label} was chosen for slot ${entry.index}`;
     return { ...happening, text: `${chosen}, and stored on ${share}${end}`, brief: `${chosen}${end}` };
   }
-  // A later leader than the entry's creator may have committed it.
-  const commits = await loadEvents(source, { kinds: ['commit'] }, atNs, atNs);
-  const leader = commits.find(({ from, to }) => from < entry.index && entry.index <= to)?.source;
   const together = writes.filter(({ fate, committedNs }) => fate === 'committed' && committedNs === atNs);
   const labels = together.every(
-    ({ tookEffect, mostNodes }) => tookEffect !== false && mostNodes === write.mostNodes,
+    (one) => one.tookEffect !== false && formatShare(countCopies(source, one, voters), source) === share,
   )
     ? formatWrites(together)
     : label;
-  const committed = `${leader ?? 'The leader'} committed ${labels}`;
+  const committed = `${commit?.source ?? 'The leader'} committed ${labels}`;
   return { ...happening, text: `${committed} on ${share}${end}`, brief: `${committed}${end}` };
 }
 
@@ -118,10 +133,14 @@ async function loadTruncation(source: NarrationSource): Promise<Happening | null
   const events = await loadEvents(source, { kinds: ['truncate'] });
   const latest = events.at(-1);
   if (latest === undefined) return null;
-  const { first, last, atNs } = latest;
-  const nodes = events.flatMap((one) =>
-    one.first === first && one.last === last && atNs - one.atNs <= TOGETHER_NS ? one.source : [],
-  );
+  const { first, last, atNs, reason } = latest;
+  const reasons = events
+    .filter(
+      (one) =>
+        one.first === first && one.last === last && one.reason === reason && atNs - one.atNs <= TOGETHER_NS,
+    )
+    .map(quoteReason);
+  const nodes = reasons.map(({ node }) => node);
   const named = source.writes.filter(
     ({ entry, removedFrom }) =>
       entry &&
@@ -130,6 +149,6 @@ async function loadTruncation(source: NarrationSource): Promise<Happening | null
       nodes.every((node) => removedFrom.includes(node)),
   );
   const what = named.length > 0 ? formatWrites(named) : pluralize(last - first + 1, 'entry', 'entries');
-  const text = `${formatNodes(nodes)} removed ${what}, which conflicted with the leader's log.`;
-  return { topic: 'removed', subject: atNs, atNs, text };
+  const text = `${formatNodes(nodes)} removed ${what}: ${reason}.`;
+  return { topic: 'removed', subject: atNs, atNs, text, reasons };
 }

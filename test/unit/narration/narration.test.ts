@@ -10,6 +10,7 @@ import {
   loadNarration,
 } from '../../../src-main/explain/narration/load-narration.ts';
 import { getHoldMs, READING_MS, SETTLING_MS } from '../../../src-main/explain/narration/pacing.ts';
+import { describeRefusals } from '../../../src-main/explain/narration/refusals.ts';
 import { queryScenario } from '../../outages/simulate-scenario.ts';
 import { bothSides, narrateRun, type Moment } from './narrate-run.ts';
 
@@ -36,7 +37,7 @@ async function expectSentences(scenario: object, expected: readonly (string | Re
     if (before && state.clients === 0 && getNarrationKey(before.state, goal) === getNarrationKey(state, goal))
       expect(narration).toMatchObject({
         happenings: before.narration.happenings.map(({ text }) => ({ text })),
-        pending: before.narration.pending,
+        pending: before.narration.pending && { text: before.narration.pending.text },
       });
   }
   return moments;
@@ -56,7 +57,7 @@ describe('the sentence above the cluster', () => {
       /^n1 lost its quorum, and (n\d) took over after [\d.]+ s\. \1 had timed out and won term 3 with votes from n\d and n\d\. n1 still acts as the leader of term 2\.$/,
       'n1 received lamp=red and stored it on two of five nodes. n1 cannot commit it without a quorum.',
       /^n\d committed lamp=green on three of five nodes\. n1 still cannot commit lamp=red\.$/,
-      'The partition healed. n1 stepped down when it learned of term 3. n1 and n2 removed lamp=red, which was not committed. n1 and n2 caught up.',
+      /^The partition healed\. n1 stepped down: it had received \w+ for term 3 from n\d\. n1 and n2 removed lamp=red, which was not committed\. n1 and n2 caught up\.$/,
     ]);
   });
 
@@ -70,7 +71,7 @@ describe('the sentence above the cluster', () => {
     for (const { text } of moments) expect(text).not.toMatch(/\b(term|vote|commit|entr)/);
   });
 
-  it('names the value that a new Multi-Paxos leader had to adopt', async () => {
+  it('names the value that a new Multi-Paxos leader adopted', async () => {
     const steps = [
       { campaign: 'n1' },
       { wait: 'n1 is leader' },
@@ -83,17 +84,14 @@ describe('the sentence above the cluster', () => {
       { after: '200ms', end: 'run' },
     ];
     const cluster = { nodes: 5, protocol: 'paxos', profile: 'workshop', awaitLeader: false };
-    await expectSentences({ cluster, steps }, [
-      /n3 had to adopt x=1 from an earlier ballot\./,
-      /x=1 was chosen/,
-    ]);
+    await expectSentences({ cluster, steps }, [/n3 adopted x=1 from an earlier ballot\./, /x=1 was chosen/]);
   });
 
   it('follows duelling proposers', async () => {
     await expectSentences(readScenario('duel'), [
       'n2 prepared ballot 1.n2 for slot 1.',
       /n2 and n3 rejected n1's Prepare: ballot 1\.n1 is lower than the promised ballot 1\.n2\.$/,
-      "n1 and n2 are competing for slot 1. n1 had to adopt n2's value colour=green, but was preempted by ballot 2.n2. n1 prepared ballot 3.n1.",
+      "n1 and n2 are competing for slot 1. n1 adopted n2's value colour=green, but was preempted by ballot 2.n2. n1 prepared ballot 3.n1.",
       /backed off for [\d.]+ ms/,
       /^n2's value colour=green was chosen for slot 1/,
       "n1's value colour=red was chosen for slot 2, and stored on all three nodes.",
@@ -104,7 +102,7 @@ describe('the sentence above the cluster', () => {
     const moments = await expectSentences(readScenario('figure-8'), [
       /n5 asked for votes in term 3\. n3 and n4 voted for it\. n2 refused, because its log was more up to date\./,
       /x=2 is on three of five nodes, but is not committed\.$/,
-      /n2 and n3 removed x=2, which conflicted with the leader's log\./,
+      /n2 and n3 removed x=2: entry 2 has term 2 here, but term 3 on n5\./,
       /n5 committed x=3 and y=5 on four of five nodes\./,
       /n1, n2 and n3 removed x=2, which was not committed\. n1 caught up\./,
     ]);
@@ -177,6 +175,101 @@ describe('the sentence above the cluster', () => {
       expect(canNarrate(info)).toBe(true);
       expect(canNarrate({ ...info, coverage: { ...info.coverage, votes: 'partial' } })).toBe(false);
     });
+  });
+});
+
+describe('the counts and reasons of a narration', () => {
+  const MANUAL = {
+    awaitLeader: false,
+    options: { electionTimeoutMs: { min: 60_000, max: 60_000 }, heartbeatMs: 50 },
+  };
+  const ELECT_N1 = [{ campaign: 'n1' }, { wait: 'n1 is leader' }, { wait: '100ms' }];
+  const END = { after: '500ms', end: 'run' };
+  const put = (fields: object = {}) => ({
+    after: '200ms',
+    put: { key: 'k', value: 1, node: 'n1', only: true, ...fields },
+  });
+
+  it('leave out a node that was removed', async () => {
+    const steps = [...ELECT_N1, { remove: 'n4' }, { after: '200ms', kill: 'n2' }, put(), END];
+    const moments = await expectSentences({ cluster: { nodes: 4, ...MANUAL }, steps }, [
+      /n1 committed k=1 on two of three voters\./,
+    ]);
+    expect(findMoment(moments, /committed k=1/).happenings.at(-1)?.counts).toMatchObject([
+      { isQuorum: true, sets: [{ voters: ['n1', 'n2', 'n3'], needed: 2, counted: ['n1', 'n3'] }] },
+    ]);
+  });
+
+  it('leave out a learner that has the write', async () => {
+    const steps = [
+      ...ELECT_N1,
+      { add: { node: 'n4', as: 'learner' } },
+      { after: '200ms', kill: 'n2' },
+      { kill: 'n3' },
+      put({ awaited: false }),
+      END,
+    ];
+    const moments = await expectSentences({ cluster: { nodes: 3, ...MANUAL }, steps }, [
+      /stored it on one of three voters\./,
+    ]);
+    const stored = moments.filter(({ text }) => text.includes('stored it on'));
+    expect(stored.at(-1)?.state.nodes.at(-1)?.lastIndex).toBe(stored.at(-1)?.state.nodes[0]?.lastIndex);
+    for (const { text } of stored) expect(text).toContain('one of three voters');
+  });
+
+  it('keep the voters with which a write was committed', async () => {
+    const steps = [...ELECT_N1, put(), { after: '100ms', remove: 'n3' }, END];
+    const moments = await expectSentences({ cluster: { nodes: 3, ...MANUAL }, steps }, [
+      /committed k=1 on all three nodes/,
+    ]);
+    expect(moments.findLast(({ text }) => text.includes('k=1'))?.text).toContain('on all three nodes');
+  });
+
+  it('use the quorum sizes of flexible Paxos', async () => {
+    const options = { ...MANUAL.options, quorums: { prepare: 4, accept: 2 } };
+    const steps = [...ELECT_N1, { partition: { groups: [['n1', 'n2']] } }, put(), END];
+    const moments = await expectSentences(
+      { cluster: { nodes: 5, protocol: 'paxos', ...MANUAL, options }, steps },
+      [/k=1 was chosen for slot \d, and stored on two of five nodes\.$/],
+    );
+    const getCount = (pattern: RegExp) => findMoment(moments, pattern).happenings.at(-1)?.counts?.[0];
+    expect(getCount(/became the leader/)).toMatchObject({
+      isQuorum: true,
+      name: 'quorum',
+      sets: [{ needed: 4 }],
+    });
+    expect(getCount(/was chosen/)).toMatchObject({
+      isQuorum: true,
+      sets: [{ needed: 2, counted: ['n1', 'n2'] }],
+    });
+  });
+
+  it('give the recorded reason for a truncation', async () => {
+    const steps = [
+      ...ELECT_N1,
+      { workload: { clients: 1, perSecond: 20 } },
+      { after: '300ms', kill: 'n2' },
+      { kill: 'n3' },
+      { after: '300ms', forceNewCluster: 'n1' },
+      END,
+    ];
+    const moments = await expectSentences({ cluster: { nodes: 3, ...MANUAL }, steps }, [
+      /n1 removed \d+ entr\w+: an operator forced a new cluster\./,
+    ]);
+    const { happenings } = findMoment(moments, /n1 removed/);
+    expect(happenings.find(({ topic }) => topic === 'removed')?.reasons).toEqual([
+      { node: 'n1', reason: 'an operator forced a new cluster' },
+    ]);
+    for (const { text } of moments) expect(text).not.toMatch(/conflict/);
+  });
+
+  it('quote a refusal that the standard rule would not have made', () => {
+    const quoted = { node: 'n2', reason: 'the candidate has an odd number' };
+    expect(describeRefusals([quoted], 'refused')).toBe('n2 refused: the candidate has an odd number.');
+    const heard = (node: string, ms: number) => ({ node, reason: `heard from leader n1 ${ms} ms ago` });
+    expect(describeRefusals([heard('n2', 31), heard('n4', 9)], 'refused')).toBe(
+      'n2 and n4 refused: they had heard from leader n1 9 to 31 ms ago.',
+    );
   });
 });
 

@@ -1,0 +1,58 @@
+/** Counts the voters that have a write, with the configuration at that time. */
+import { countQuorum, formatQuorumCount, getVoters, readQuorums } from '../../api/index.ts';
+import type { ClusterState, NodeId, Voters, WriteFate } from '../../api/index.ts';
+import { spellNumber } from '../../text/words.ts';
+import type { EventOf } from '../../trace/model/events.ts';
+import { getClusterConfiguration } from '../wording/membership.ts';
+import { loadEvents, type NarratedCount, type NarrationSource } from './happening.ts';
+
+/** Returns the voters as a node knows them or, without a node, as the cluster does. */
+export function getKnownVoters({ nodes }: ClusterState, node?: NodeId): Voters {
+  const known = nodes.find(({ id }) => id === node)?.configuration ?? getClusterConfiguration(nodes);
+  return getVoters(
+    known?.configuration,
+    nodes.map(({ id }) => id),
+  );
+}
+
+/** Returns the voters with which a node made a decision. That decision may itself have changed them. */
+export async function loadDecidingVoters(
+  source: NarrationSource,
+  { source: node, seq, atNs }: EventOf<'commit' | 'role'>,
+): Promise<Voters> {
+  const changes = await loadEvents(source, { kinds: ['configuration'], sources: [node] }, atNs);
+  if (changes.length === 0) return getKnownVoters(source.state, node);
+  const adopted = changes.findLast((one) => one.atNs === atNs && one.seq < seq && one.stage !== 'committed');
+  return (
+    adopted?.configuration ??
+    getKnownVoters(await source.ask('stateAt', { atNs: Math.max(atNs - 1, 0) }), node)
+  );
+}
+
+/** By default, a write is counted with the voters of its leader, for as long as that node leads. */
+export function countCopies(
+  { info, state }: NarrationSource,
+  { operation, nodes, entry }: WriteFate,
+  voters?: Voters,
+): NarratedCount {
+  const leader = state.nodes.find(
+    ({ id, role, term }) => id === entry?.createdBy && role === 'leader' && term === entry.term,
+  );
+  const count = countQuorum(
+    voters ?? getKnownVoters(state, leader?.id),
+    readQuorums(info.options).commit,
+    (node) => nodes.includes(node),
+  );
+  return { subject: operation, ...count };
+}
+
+/** Returns a phrase such as `three of five nodes`, or `two of three voters` if some nodes do not vote. */
+export function formatShare(count: NarratedCount, { state, words }: NarrationSource): string {
+  const [set, joint] = count.sets;
+  const isEveryNode = !joint && state.nodes.every(({ id }) => set?.voters.includes(id));
+  const [one, many] = isEveryNode ? ['node', 'nodes'] : [words.voter, words.voters];
+  const size = set?.voters.length ?? 0;
+  if (joint || set?.counted.length !== size)
+    return formatQuorumCount(count, many, (number) => (number === 0 ? 'none' : spellNumber(number)));
+  return size === 1 ? `the only ${one}` : size === 2 ? `both ${many}` : `all ${spellNumber(size)} ${many}`;
+}
