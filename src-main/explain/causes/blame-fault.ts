@@ -1,7 +1,9 @@
 /** Names a recorded fault as a cause. */
 import { getFaultEffect, isInferredFault, parseLinkName } from '../../api/index.ts';
 import type { FaultRow, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
 import { capitalizeClause, describeInjection, describePendingFault } from '../wording/fault-phrases.ts';
+import { quoteError } from '../wording/format.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
 import { singleOut, type Suspect } from './suspect.ts';
 
@@ -19,6 +21,7 @@ export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely')
   const { cause: kind, title, exits } = getFaultEffect(fault);
   const node = kind === 'unknown' ? null : findFaultyNode(fault);
   const isCrash = fault.type === 'crash';
+  const error = getCrashError(fault);
   const clause = exits === 'at-write' ? describePendingFault(fault) : describeInjection(fault);
   return {
     kind,
@@ -28,13 +31,15 @@ export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely')
     // A member that was stopped and has started again was restarted.
     ...(title && !(fault.type === 'stop' && fault.toNs !== null) && { title }),
     check: isCrash
-      ? SPECIFIC_CHECKS.crash
+      ? SPECIFIC_CHECKS[error ? 'fatal' : 'crash']
       : 'This fault was injected. Compare with a run without it, or with other options.',
     observations: [
       {
         nodes: node === null ? [] : [node],
         atNs: fault.fromNs,
-        text: isCrash ? 'Its process ended unexpectedly.' : `${capitalizeClause(clause, [fault])}.`,
+        text: isCrash
+          ? `Its process ended unexpectedly${quoteError(error)}.`
+          : `${capitalizeClause(clause, [fault])}.`,
         ...(!isCrash && { isInjection: true }),
         events: [fault.started],
       },

@@ -1,6 +1,7 @@
 /** Says what happened in an effect, together with the injected faults that caused it. */
 import { countToleratedFailures, haltsNode, readQuorums, selectClaims } from '../../api/index.ts';
-import type { DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
+import type { Cause, DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
+import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { findFaultyNode } from '../causes/blame-fault.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
@@ -18,7 +19,7 @@ import {
   isolatesNode,
   mergeAlikeFaults,
 } from '../wording/fault-phrases.ts';
-import { formatList, pluralize } from '../wording/format.ts';
+import { formatList, pluralize, quoteError } from '../wording/format.ts';
 
 const CLAUSES_MAX = 3;
 
@@ -45,7 +46,7 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
   const named = listNamedWithLeader(incident, faults);
   const unnamed = faults.filter((fault) => !named.includes(fault) && fault.id !== ending?.id);
   const select = (timing: Timing): FaultRow[] =>
-    unnamed.filter((fault) => getTiming(fault, startNs, run) === timing);
+    unnamed.filter((fault) => getTiming(fault, startNs, incident, run) === timing);
   const [ended, earlier, triggers, later] = [
     select('ended'),
     select('earlier'),
@@ -65,6 +66,7 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
       ` ${loss?.how === 'went-down' ? 'and' : 'when'} ${describeFaults(triggers, run)}`,
     earlier.length > 0 && ` while ${describeFaults(earlier, run, 'state')}`,
     ended.length > 0 && ` after ${describeFaults(ended, run)}`,
+    hasCrashCostQuorum(incident, triggers) && ', which left no quorum',
   ].filter(Boolean);
   const isCertain = causes.every(
     ({ injected, certainty }) => certainty === 'logged' || !later.some(({ id }) => injected.includes(id)),
@@ -79,6 +81,7 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
     `${course}.`,
     later.length > 0 &&
       `Meanwhile, ${describeFaults(later, run)}, which ${isCertain ? '' : 'probably '}prolonged the outage.`,
+    ...describeCrashErrors(faults),
     !quorum && incident.row.election,
     describeOutageEnding(incident, run),
   ]
@@ -89,12 +92,42 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
 type Timing = 'ended' | 'earlier' | 'trigger' | 'later';
 
 /** Compares the time of a fault with the start of an outage. */
-function getTiming({ fromNs, toNs }: FaultRow, startNs: number, { info }: RunRows): Timing {
+function getTiming(fault: FaultRow, startNs: number, { causes }: Incident, { info }: RunRows): Timing {
+  const { fromNs, toNs } = fault;
+  // A stall is dated from the write in flight, which is earlier than a crash that this write causes.
+  const isCause = causes.some((cause) => cause.role === 'began' && isCrashOf(cause, fault));
+  if (isCause && fromNs > startNs) return 'trigger';
   // Real faults of one step are applied one after another.
   const togetherNs = info.simulated ? 0 : WINDOW_NS.faultApplied;
   if (fromNs > startNs + togetherNs) return 'later';
   if ((toNs ?? Infinity) <= startNs) return 'ended';
   return fromNs >= startNs - togetherNs ? 'trigger' : 'earlier';
+}
+
+function isCrashOf({ kind, node }: Cause, { type, targets }: FaultRow): boolean {
+  return type === 'crash' && kind === 'restart' && node !== null && targets.includes(node);
+}
+
+/** True if a crash began a stall by taking away the last quorum. The sentence about a lost leader says so itself. */
+function hasCrashCostQuorum({ kind, causes }: Incident, faults: readonly FaultRow[]): boolean {
+  return (
+    kind === 'writes-stalled' &&
+    causes.some(
+      (cause) =>
+        cause.role === 'began' && cause.certainty === 'logged' && faults.some((one) => isCrashOf(cause, one)),
+    )
+  );
+}
+
+/** Quotes the messages with which nodes exited by themselves. */
+function describeCrashErrors(faults: readonly FaultRow[]): string[] {
+  return [...Map.groupBy(faults, getCrashError)]
+    .flatMap(([error, alike]) =>
+      error
+        ? `${formatList([...new Set(alike.flatMap(({ targets }) => targets))])} exited${quoteError(error, ' with the error ')}.`
+        : [],
+    )
+    .slice(0, CLAUSES_MAX);
 }
 
 /** Returns the faults that the clause about a leader that went down names: its own, and the same on other nodes. */

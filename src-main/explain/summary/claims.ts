@@ -21,6 +21,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
+import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
 import { findExit } from './find-exit.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
@@ -109,6 +110,8 @@ async function claimFaults(
   const events = hasServerClocks(run.info.coverage) ? await loadProcessEvents(ask, faults) : [];
   const findError = (fault: FaultRow): { error?: string } => {
     const { type, targets, fromNs } = fault;
+    const error = getCrashError(fault);
+    if (error !== undefined) return { error };
     for (const event of type === 'crash' && !isInferredFault(fault)
       ? events.filter(({ via }) => via === 'log')
       : [])

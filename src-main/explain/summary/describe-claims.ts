@@ -13,14 +13,13 @@ import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { describeLeaderlessTime } from '../wording/election-times.ts';
-import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { capitalize, formatList, pluralize, quoteError } from '../wording/format.ts';
 import {
   toFault,
   describeFaultDurations,
   describeFaultEnds,
   describeFaultStarts,
   hedge,
-  quoteError,
   selectFaults,
 } from './fault-sentences.ts';
 import {

@@ -18,7 +18,7 @@ import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
 import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import type { FaultSummary } from '../wording/faults.ts';
-import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { capitalize, formatList, pluralize, quoteError } from '../wording/format.ts';
 import type { TimedSentence } from './sequence-of-events.ts';
 
 export type FaultClaim = ClaimOf<'node-down' | 'fault-active'>;
@@ -203,11 +203,6 @@ export function describeFaultStarts(
         : `${capitalize(when.trim())}, ${describeStart(group)}.`;
     return `${describeStart(group)}${when}${quoteError(first.error)}.`;
   });
-}
-
-/** Returns an error as the end of a sentence, or nothing if there is none. */
-export function quoteError(error: string | undefined, introduction = ': '): string {
-  return error ? `${introduction}“${error.replace(/\.$/, '')}”` : '';
 }
 
 /** @param lists Each has its own limit on the number of sentences. */

@@ -11,7 +11,7 @@ import { spellCount } from '../../text/words.ts';
 import type { ClaimOf, Incident, IncidentClaim, Outage, TraceInfo } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
-import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { capitalize, formatList, pluralize, quoteError } from '../wording/format.ts';
 import {
   describeFaultGroups,
   describeJointOutage,
@@ -20,7 +20,6 @@ import {
   hedge,
   isTimed,
   keepLastAttempts,
-  quoteError,
   selectFaults,
   type FaultClaim,
 } from './fault-sentences.ts';

@@ -1,5 +1,11 @@
 /** Says in plain words what injected faults did. `trace/wording/faults` has the clause for each type. */
-import { findFaultCatalogueEntry, getFaultEffect, type FaultRow, type NodeId } from '../../api/index.ts';
+import {
+  findFaultCatalogueEntry,
+  getFaultEffect,
+  isInferredFault,
+  type FaultRow,
+  type NodeId,
+} from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import { formatIsolation, listLinksBetween } from '../../trace/model/faults/links.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
@@ -21,6 +27,7 @@ export function describeInjection(fault: FaultSummary, members: readonly NodeId[
   const isAll = members.length > 2 && members.every((node) => targets.includes(node));
   const words = getFaultWords(fault);
   const who = isAll ? `all ${spellNumber(members.length)} nodes` : words.who;
+  if (type === 'crash' && who && !isInferredFault(fault)) return `${who} crashed`;
   const clause = who && entry?.scope === scope ? entry.clause({ ...words, who }, fault).trim() : '';
   // Another tool can record a type that the lab does not have, or a fault without its targets or its size.
   return clause || `${formatFaultNoun(fault)} occurred`;

@@ -43,3 +43,8 @@ export function formatDateTime(iso: string, precision: 'minute' | 'second' = 'mi
 export function formatError(cause: unknown): string {
   return replaceUnprintable(getErrorMessage(cause));
 }
+
+/** Returns an error as the end of a sentence, or nothing if there is none. */
+export function quoteError(error: string | undefined, introduction = ': '): string {
+  return error ? `${introduction}“${error.replace(/\.$/, '')}”` : '';
+}

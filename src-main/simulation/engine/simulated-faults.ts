@@ -1,6 +1,7 @@
 /** Applies the faults of a simulated run. `ActiveFaults` makes the decisions, as it does on real processes. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import { ActiveFaults, type HealResult, type TrackedFault } from '../../trace/model/faults/active-faults.ts';
@@ -14,6 +15,7 @@ import {
   type NodeFault,
 } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
+import { EXTERNAL_FAULT_ORIGIN } from '../../trace/model/faults/recorded-fault.ts';
 import { assertPaused, assertRunning } from '../../trace/model/commands/node-preconditions.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import { takesNodeDown } from '../../trace/model/faults/effects.ts';
@@ -48,6 +50,8 @@ export class SimulatedFaults<Node extends FaultableNode = SimNode> {
   refusesWipedDisk = false;
   readonly #world: SimulatedFaultsContext<Node>;
   readonly #active: ActiveFaults<FaultPlan>;
+  /** The nodes that have failed since they were last started. */
+  readonly #crashed = new Set<NodeId>();
 
   constructor(world: SimulatedFaultsContext<Node>) {
     this.#world = world;
@@ -175,8 +179,19 @@ export class SimulatedFaults<Node extends FaultableNode = SimNode> {
     const { id } = node;
     const ended = this.#active.planRestart(id);
     node.setFaults(this.#on(id).filter((one) => !ended.includes(one)));
+    this.#crashed.delete(id);
     node.start(cause);
-    this.#active.restarted(id, ended, cause);
+    // As on real processes, a start that fails ends no fault.
+    if (!this.#crashed.has(id)) this.#active.restarted(id, ended, cause);
+  }
+
+  /** Records that a node has exited by itself, as the supervisor of a real process does. */
+  crashed(node: NodeId, error: unknown): void {
+    this.#crashed.add(node);
+    this.#active.startOutside(node, 'crash', {
+      origin: EXTERNAL_FAULT_ORIGIN,
+      error: getErrorMessage(error),
+    });
   }
 
   /**

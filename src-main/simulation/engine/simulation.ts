@@ -107,7 +107,10 @@ export class Simulation {
       receive: this.#receive,
       record: this.record,
       wentDown: (node, cause) => this.book.wentDown(node, cause),
-      failed: (node, error) => failed(node, error, formatEventId(this.#lastLab)),
+      failed: (node, error) => {
+        failed(node, error, formatEventId(this.#lastLab));
+        this.book.crashed(node, error);
+      },
     };
     this.book = new SimulatedFaults({
       timeline: this.timeline,

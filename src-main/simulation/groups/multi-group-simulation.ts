@@ -119,7 +119,10 @@ export class MultiGroupSimulation {
       links,
       environment,
       record,
-      failed,
+      failed: (id, error) => {
+        failed(id, error);
+        this.book.crashed(id, error);
+      },
       wentDown: (id, cause) => this.book.wentDown(id, cause),
       receive: (to, ...arrival) => receiveMessage(node(to).heartbeats, ...arrival),
       quiescence: plan.quiescence

@@ -8,6 +8,7 @@ import {
   selectClaims,
 } from '../../../api/index.ts';
 import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../../api/index.ts';
+import { REAL_STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import { formatList } from '../../wording/format.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
@@ -157,7 +158,10 @@ function findStart(
   prolongations: readonly Obstacle[],
 ): Start {
   const onset = findOnset(phase);
-  if (phase.isStall) return onset ? { suspects: [], onset } : explainPendingTransfer(phase);
+  if (phase.isStall) {
+    const start = onset ?? findCrashByWrite(phase, prolongations);
+    return start ? { suspects: [], onset: start } : explainPendingTransfer(phase);
+  }
   // No leader was ever elected, so the outage began with whatever prevented the first elections.
   if (loss === undefined) {
     const first = prolongations.find(
@@ -174,6 +178,16 @@ function findStart(
     ),
     onset,
   };
+}
+
+/** A write can make a node fail. Its wait is dated from before that crash, but had not yet been a stall. */
+function findCrashByWrite({ fromNs }: PhaseContext, prolongations: readonly Obstacle[]): Onset | undefined {
+  const first = prolongations.find(
+    ({ fromNs: startNs, active }) =>
+      startNs <= fromNs + REAL_STALL_NS_MIN &&
+      active.some(({ fault }) => fault.type === 'crash' && fault.fromNs === startNs),
+  );
+  return first && { ...first, weight: 1 };
 }
 
 /** A fault that removes a stalled leader ends its stall, and so does not prolong the outage. */

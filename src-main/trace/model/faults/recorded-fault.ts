@@ -1,4 +1,5 @@
 /** Reconstructs an injected fault from its record in a trace. */
+import type { FaultRow } from '../queries/rows.ts';
 import { faultSchema, type Fault } from './fault-schema.ts';
 
 /**
@@ -6,6 +7,17 @@ import { faultSchema, type Fault } from './fault-schema.ts';
  * injected a fault.
  */
 export const EXTERNAL_FAULT_ORIGIN = 'outside the lab';
+
+/** Returns the message with which a node exited by itself, such as a failed assertion. */
+export function getCrashError({
+  type,
+  parameters,
+}: Pick<FaultRow, 'type' | 'parameters'>): string | undefined {
+  const { origin, error } = parameters as { origin?: unknown; error?: unknown };
+  return type === 'crash' && origin === EXTERNAL_FAULT_ORIGIN && typeof error === 'string'
+    ? error
+    : undefined;
+}
 
 /**
  * Parses a fault that is recorded in a trace. Returns undefined for a `crash`, which has an external cause

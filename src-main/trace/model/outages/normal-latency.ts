@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../events.ts';
 /** A shorter wait is never a stall. */
 export const STALL_NS_MIN = 250e6;
 /** The same for real processes, which a busy machine can delay by a few hundred milliseconds. */
-const REAL_STALL_NS_MIN = 500e6;
+export const REAL_STALL_NS_MIN = 500e6;
 /** A wait is a stall if it is this many times longer than a normal write. */
 const STALL_FACTOR = 5;
 /** Without this limit, the many writes of one fast second would outweigh a slow minute. */
