@@ -62,6 +62,18 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
   }
 }
 
+/** Returns a clause such as `n1 and n2 split the vote in term 1 (2 to 2, with 3 needed)`. */
+export function describeSplitVote(round: ElectionRound, words: ProtocolVocabulary): string {
+  const candidacies = sortNodes(round.candidates).flatMap((one) =>
+    round.candidacies.filter(({ node }) => node === one),
+  );
+  const [needed, other] = new Set(candidacies.flatMap(({ quorums }) => quorums.map((one) => one.needed)));
+  // One number cannot describe the two sets of a joint configuration.
+  const isSimple = other === undefined && candidacies.every(({ quorums }) => quorums.length === 1);
+  const counts = candidacies.map((one) => countGranted(one)).join(' to ');
+  return `${describeOutcome([round], words)} in ${words.named(round.term)} (${counts}${isSimple ? `, with ${needed} needed` : ''})`;
+}
+
 export function sortNodes(nodes: readonly NodeId[]): NodeId[] {
   return [...new Set(nodes)].sort(compareNodeIds);
 }

@@ -135,8 +135,8 @@ export interface IncidentSummary extends WarningAccount, Story, FateFields {
   /** The sentences that follow the outcome. The last ones put the next three fields into words. */
   readonly facts: readonly string[];
   /**
-   * The wait for the first leader, if a round of that election failed. Null otherwise, or if that wait is an
-   * incident.
+   * The wait for the first leader, if a round of that election failed. Null otherwise, if that wait is an
+   * incident, or if no leader was elected.
    */
   readonly firstLeaderWaitMs: number | null;
   /** The catch-up of restarted nodes. */

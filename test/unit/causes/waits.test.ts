@@ -90,6 +90,39 @@ describe('basic Paxos', () => {
     expect(outagesMs).toEqual([]);
   });
 
+  it.each(['to n1', 'all'])(
+    'has no outage if one proposer cannot learn what was chosen (loss %s)',
+    async (on) => {
+      const loss = { loss: { on, messages: 'Chosen', share: '100%' } };
+      const steps = [loss, put('n2'), { isolate: 'n3' }, strand('n1'), { after: '3s', ...END }];
+      expect((await run(BASIC, steps)).outagesMs).toEqual([]);
+    },
+  );
+
+  it('says whose clients waited, and why, while other proposers succeed', async () => {
+    const loss = { loss: { on: 'to n3', messages: 'Chosen', share: '100%' } };
+    const steps = [loss, put('n1'), strand('n3'), { after: '700ms', ...put('n2') }, { after: '2s', ...END }];
+    const { outagesMs, headline, outcome } = await run(BASIC, steps);
+    expect(outagesMs).toEqual([]);
+    expect(headline).toMatch(
+      /^Clients of n3 waited at least 2\.\d+ s, because 100% of the Chosen messages .* lost$/,
+    );
+    expect(outcome).toBe('The other nodes had no outage in that time.');
+  });
+
+  it('has an outage if no proposer can succeed, although one of them is also behind', async () => {
+    const lose = (on: string, messages: string) => ({ loss: { on, messages, share: '100%' } });
+    const faults = [
+      lose('to n1', 'Chosen'),
+      put('n2'),
+      lose('from n1', 'Accepted'),
+      lose('n2>n3', 'Accepted'),
+      lose('n3>n2', 'Accepted'),
+    ];
+    const steps = [...faults, strand('n1'), strand('n2'), { after: '1s', ...END }];
+    expect((await run(BASIC, steps)).outagesMs).toEqual([null]);
+  });
+
   it('blames the isolation for the wait, and not the nodes that are running again', async () => {
     const restarts = [{ kill: 'n2' }, { kill: 'n3' }, { after: '500ms', restart: 'n2' }, { restart: 'n3' }];
     const steps = [...restarts, put('n2'), { isolate: 'n1' }, strand('n1'), { after: '3s', ...END }];

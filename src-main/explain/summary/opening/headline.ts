@@ -8,6 +8,7 @@ import {
   getVocabulary,
   hasServerClocks,
   isClientHistory,
+  isLeaderlessProtocol,
   isUserProgram,
   LINEARIZABILITY_CHECK_ID,
   selectClaims,
@@ -20,6 +21,7 @@ import { MEMBER_FAILURES } from '../../causes/member-failures.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
 import { formatLongestWait } from '../../wording/client-wait.ts';
+import { describeInjection } from '../../wording/fault-phrases.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
 import { isOutage } from '../describe-claims.ts';
@@ -86,11 +88,22 @@ export function isVerdictMain({ info, stalls }: RunResult): boolean {
   return info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0;
 }
 
-/** True if faults were active while rounds of the first election failed, and the run has nothing graver to report. */
+/** Returns the wait at one proposer that a fault had cut off, unless the run has something graver to report. */
+export function findMainWait(result: RunResult): RunResult['longWait'] {
+  const { longWait, incidents, info, slowdowns } = result;
+  const isMain =
+    isLeaderlessProtocol(info.protocol) &&
+    slowdowns.length === 0 &&
+    areIncidentsMild(incidents, info) &&
+    formatFailedChecks(result) === undefined;
+  return isMain && longWait?.cutOff ? longWait : undefined;
+}
+
+/** True if the first election never ended, or had failed rounds during faults, and the run has nothing graver to report. */
 export function isFirstLeaderMain(result: RunResult): boolean {
   const { firstLeader, incidents, info, slowdowns } = result;
-  if (!firstLeader?.isAfterFault || info.givenLogs || info.isMissingEvents || slowdowns.length > 0)
-    return false;
+  const isNotable = firstLeader !== undefined && (firstLeader.isAfterFault || firstLeader.ms === null);
+  if (!isNotable || info.givenLogs || info.isMissingEvents || slowdowns.length > 0) return false;
   return areIncidentsMild(incidents, info) && formatFailedChecks(result) === undefined;
 }
 
@@ -98,6 +111,9 @@ function formatIncidents(result: RunResult): string {
   const { info, incidents, unlisted } = result;
   const slowdown = findMainSlowdown(result);
   if (slowdown) return slowdown.title;
+  const wait = findMainWait(result);
+  if (wait?.cutOff)
+    return `Clients of ${wait.cutOff.node} waited ${formatLongestWait(wait)}, because ${describeInjection(wait.cutOff.fault)}`;
   if (isVerdictMain(result)) return formatVerdict(result);
   if (isFirstLeaderMain(result)) return `${formatSubject(info)} ${result.firstLeader?.predicate}`;
   const main = selectMainIncidents(incidents, info);
@@ -239,6 +255,7 @@ function isCauseInTitle({ kind, causes: [cause], faults, claims }: Incident): bo
     (cause?.warning === 'failed-start' && kind === 'fault') ||
     selectClaims(claims, 'node-down')[0]?.how === 'removal' ||
     (cause?.kind === 'restart' && faults.length > 0) ||
+    (kind === 'fault' && Boolean(cause?.injected.length)) ||
     (cause?.kind === 'misconfiguration' && claims[0]?.type === 'warnings')
   );
 }

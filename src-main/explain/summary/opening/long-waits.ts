@@ -1,18 +1,30 @@
 /** Finds the times in which clients waited for much longer than the cluster was unable to commit. */
 import { getFaultEffect, getVocabulary } from '../../../api/index.ts';
-import type { FaultRow, Incident, LongestWait, Outage, TraceQueryFunction } from '../../../api/index.ts';
+import type {
+  FaultRow,
+  Incident,
+  LongestWait,
+  NodeId,
+  Outage,
+  TraceQueryFunction,
+} from '../../../api/index.ts';
 import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
 import { isWaitMuchLonger } from '../../wording/client-wait.ts';
 import { isActiveAt, type RunRows } from '../find-incidents.ts';
 import { listOutagesDuring } from '../leaderless-time.ts';
 import { findFaultyNode } from '../../causes/blame-fault.ts';
 
+interface CutOffNode {
+  readonly node: NodeId;
+  readonly fault: FaultRow;
+}
+
 export interface LongWait extends LongestWait {
   /** The outages during the wait, and their total length. */
   readonly outages: readonly Outage[];
   readonly outageNs: number;
-  /** The fault that cut off the one node at which the clients waited, if there was no outage. */
-  readonly cutOffBy?: FaultRow | undefined;
+  /** The one node at which the clients waited, and the fault that cut it off, if there was no outage. */
+  readonly cutOff?: CutOffNode | undefined;
 }
 
 const OPERATIONS_MAX = 8;
@@ -35,7 +47,7 @@ export async function loadLongWait(
       return { ...one, outages, outageNs: outages.reduce((sum, { durationNs }) => sum + durationNs, 0) };
     })
     .find(({ waitedNs, outageNs }) => isWaitMuchLonger(waitedNs, outageNs));
-  return wait?.outageNs === 0 ? { ...wait, cutOffBy: await findCutOffFault(ask, wait, run) } : wait;
+  return wait?.outageNs === 0 ? { ...wait, cutOff: await findCutOffNode(ask, wait, run) } : wait;
 }
 
 async function listNotableWaits(
@@ -53,12 +65,12 @@ async function listNotableWaits(
   return [around, longest].filter((wait) => wait !== null);
 }
 
-/** Returns a fault that blocked one node throughout the wait, if only that node received the operations that waited. */
-async function findCutOffFault(
+/** Returns the only node that received the operations that waited, if a fault blocked it or its inbound links. */
+async function findCutOffNode(
   ask: TraceQueryFunction,
   { fromNs, toNs }: LongestWait,
   { faults }: RunRows,
-): Promise<FaultRow | undefined> {
+): Promise<CutOffNode | undefined> {
   const { operations } = await ask('operations', {
     fromNs: fromNs + 1,
     toNs,
@@ -66,7 +78,12 @@ async function findCutOffFault(
     allOrNone: true,
   });
   const receivers = new Set<string>();
-  for (const { id, invokedNs } of operations) {
+  const middleNs = (fromNs + toNs) / 2;
+  // Other nodes may have answered other operations meanwhile.
+  const waiting = operations.filter(
+    ({ invokedNs, completedNs }) => (completedNs ?? toNs) - invokedNs >= middleNs - fromNs,
+  );
+  for (const { id, invokedNs } of waiting) {
     const filter = { kinds: ['request' as const], text: id };
     const { events } = await ask('events', { fromNs: invokedNs, toNs, limit: OPERATIONS_MAX, filter });
     for (const { event } of events)
@@ -74,10 +91,8 @@ async function findCutOffFault(
   }
   const [node, other] = receivers;
   if (node === undefined || other !== undefined) return undefined;
-  return faults.find(
-    (fault) =>
-      getFaultEffect(fault).blocks &&
-      isActiveAt(fault, (fromNs + toNs) / 2) &&
-      findFaultyNode(fault) === node,
-  );
+  const blocking = faults.filter((fault) => getFaultEffect(fault).blocks && isActiveAt(fault, middleNs));
+  const [inbound, more] = blocking.filter(({ targets }) => targets.some((link) => link.endsWith(`>${node}`)));
+  const fault = blocking.find((one) => findFaultyNode(one) === node) ?? (more ? undefined : inbound);
+  return fault && { node, fault };
 }

@@ -27,6 +27,7 @@ import {
   describeOmittedCause,
   findLeadingWait,
   findMainSlowdown,
+  findMainWait,
   findOutageSeries,
   isPlanned,
   isVerdictMain,
@@ -80,6 +81,10 @@ function describeSlowWrites(slowdown: DescribedSlowdown, run: RunResult): string
 /** Joins how the run ended and the most important thing that the headline leaves out. */
 function describeRun(result: RunResult): string {
   if (result.violated.length > 0) return describeAfterViolation(result);
+  if (findMainWait(result))
+    return ['the other nodes had no outage in that time', describeChecks(result)]
+      .filter(Boolean)
+      .join(', and ');
   const end = describeRecovery(result) ?? describeHarmlessRun(result);
   const harm = describeFurtherHarm(result);
   const series = findOutageSeries(result);
@@ -202,8 +207,8 @@ function describeLongWait(result: RunResult): string | undefined {
   if (wait.outages.length > 0)
     return `${waited}, although ${wait.outages.length === 1 ? 'that outage lasted' : 'the outages in that time add up to'} only ${formatDuration(wait.outageNs)}`;
   const since = `${waited} from ${formatRunTime(info, wait.fromNs)}`;
-  return wait.cutOffBy
-    ? `${since} because ${describeInjection(wait.cutOffBy)}, but the other nodes had no outage in that time`
+  return wait.cutOff
+    ? `${since} because ${describeInjection(wait.cutOff.fault)}, but the other nodes had no outage in that time`
     : `${since}, which does not count as an outage`;
 }
 

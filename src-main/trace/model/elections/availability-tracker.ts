@@ -122,7 +122,7 @@ export class AvailabilityTracker {
     if (event.kind === 'operator') return this.#noteCommand(event);
     if (this.#isBuildingLogs && !MEMBER_EVENT_KINDS.has(event.kind)) return;
     if (this.#coverage.alignment !== undefined && isFromHistory(event)) return;
-    if (this.#isUnrelatedFault(event)) return;
+    if (this.#isUnrelatedFault(event)) return this.#waits.feedUnrelatedFault(event);
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     this.#measureLeaderless(event);
     this.#elections.feed(event, { lostNs, isAwaited, canCommit: this.leader === event.source });

@@ -55,6 +55,7 @@ const ELECTION: Round = {
 /** With CheckQuorum, a follower votes only once its own clock shows that the leader is gone. */
 const STICKY_ELECTION: Round = { ...ELECTION, peerParts: ELECTION.ownParts };
 const PROPOSAL: readonly Round[] = [{ ...ELECTION, ownParts: [] }, WRITE];
+const LEARNING = ['Chosen', 'InstallSnapshot'];
 
 export class QuorumModel {
   readonly members: readonly NodeId[];
@@ -111,6 +112,12 @@ export class QuorumModel {
   /** The delay until one member of such a cluster answers a write. */
   proposalAt(node: NodeId): DelayFunction {
     return this.#slowestRound(PROPOSAL, node);
+  }
+
+  /** The delay of the chosen values that one node of such a cluster sends to another, directly or in a snapshot. */
+  learning(from: NodeId, to: NodeId): DelayFunction {
+    return (delays, estimate) =>
+      Math.max(...LEARNING.map((type) => sum(delays, estimate, isOnLink(from, to, [type]))));
   }
 
   /** How long the leader seems silent to one follower. A follower's disk does not delay what it receives. */

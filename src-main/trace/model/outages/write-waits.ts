@@ -53,6 +53,7 @@ export class WriteWaitTracker {
   /** The writes in flight, with their start times. */
   readonly #writes = new Map<OperationId, Nanoseconds>();
   readonly #faults = new Map<FaultId, ActiveEffect>();
+  readonly #unrelatedFaults = new Map<FaultId, ActiveEffect>();
   /** Set in a Paxos run until a leader is elected, which in basic Paxos never happens. */
   #proposers: WaitingProposers | undefined;
   #phase: 'starting' | 'running' | 'stopping' = 'starting';
@@ -129,6 +130,15 @@ export class WriteWaitTracker {
     wait.isCounting = isStuck || this.#hasWaitingWrite();
   }
 
+  /** Takes the start or end of a fault on messages that no commit needs. It can still leave one proposer behind. */
+  feedUnrelatedFault(event: TraceEvent): void {
+    if (this.#proposers === undefined || this.#phase === 'stopping') return;
+    this.advanceTo(event.atNs);
+    if (event.kind === 'fault-started') this.#unrelatedFaults.set(event.fault, toActiveEffect(event));
+    if (event.kind === 'fault-ended') this.#unrelatedFaults.delete(event.fault);
+    this.#updateProposers();
+  }
+
   #hasWaitingWrite(): boolean {
     return this.#proposers?.hasClusterWait(this.#writes.keys()) ?? this.#writes.size > 0;
   }
@@ -137,7 +147,8 @@ export class WriteWaitTracker {
   #updateProposers(): void {
     if (this.#proposers === undefined) return;
     const wasWaiting = this.#hasWaitingWrite();
-    this.#proposers.update([...this.#faults.values()], this.#leadership.getMembers(undefined));
+    const faults = [...this.#faults.values(), ...this.#unrelatedFaults.values()];
+    this.#proposers.update(faults, this.#leadership.getMembers(undefined));
     if (wasWaiting && !this.#hasWaitingWrite()) this.#end();
   }
 
@@ -190,6 +201,7 @@ export class WriteWaitTracker {
         this.#unstarted &&= new Set(event.nodes);
         break;
       case 'node-started':
+        this.#proposers?.learn(event.source, event.applied);
         if (this.#unstarted?.delete(event.source) && this.#unstarted.size === 0) this.#startWithoutLeader();
         break;
       case 'role':
@@ -209,6 +221,7 @@ export class WriteWaitTracker {
         if (isLeaders) this.#probe ??= { index: event.last, atNs: event.atNs };
         break;
       case 'commit':
+        this.#proposers?.learn(event.source, event.to);
         if (isLeaders) this.#committed = event.to;
         if (!this.#recordsApply) this.#advance(event);
         break;
@@ -220,7 +233,7 @@ export class WriteWaitTracker {
         if (isLeaders) this.#excuseIdleLeader();
         break;
       case 'fault-started':
-        this.#faults.set(event.fault, { ...getFaultEffect(event), targets: event.targets, atNs: event.atNs });
+        this.#faults.set(event.fault, toActiveEffect(event));
         break;
       case 'fault-ended':
         this.#endFault(event);
@@ -372,6 +385,10 @@ export class WriteWaitTracker {
     if (current !== undefined) this.ended.push({ ...current, toNs: this.#nowNs });
     this.#wait = undefined;
   }
+}
+
+function toActiveEffect(event: EventOf<'fault-started'>): ActiveEffect {
+  return { ...getFaultEffect(event), targets: event.targets, atNs: event.atNs };
 }
 
 /** True for a fault with which a leader can hold writes for long without recording that it has received them. */
