@@ -172,20 +172,47 @@ function formatFaults(faults: readonly FaultRow[], describe: (fault: FaultRow) =
 }
 
 /** Returns the faults that caused a slowdown or may have, after the earlier ones without which they would not matter. */
-export function listSlowdownFaults({ faults, suspects, fromNs, toNs }: Slowdown, run: RunRows): FaultRow[] {
+export function listSlowdownFaults(slowdown: Slowdown, run: RunRows): FaultRow[] {
+  const { faults, suspects, fromNs, toNs } = slowdown;
   const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
   // A second slow follower, or the loss of a fast one, matters only because of the first.
   const effects = active.map(describeFaultEffect);
   const isBlocking = active.some((fault) => haltsNode(fault) || blocksLink(fault));
+  const partners = listFaultsOnOtherFollowers(slowdown, active, run);
   const earlier = run.faults.filter(
     (fault) =>
       !active.includes(fault) &&
       fault.fromNs < fromNs &&
       (fault.toNs ?? Infinity) > (fromNs + toNs) / 2 &&
       (effects.includes(describeFaultEffect(fault)) ||
+        partners.includes(fault) ||
         (isBlocking && !run.info.zones && delaysWrites(fault))),
   );
   return [...earlier, ...active];
+}
+
+/** If a slowdown began with faults on one follower, returns those that kept other followers from taking its place. */
+function listFaultsOnOtherFollowers(
+  { kind, through, fromNs, toNs }: Slowdown,
+  blamed: readonly FaultRow[],
+  { faults, elections, info }: RunRows,
+): FaultRow[] {
+  const leader = elections.findLast(({ electedNs }) => electedNs <= (fromNs + toNs) / 2)?.leader;
+  // With zones, or for the clients of one node, a single follower can matter by itself.
+  if (leader === undefined || info.zones || through !== undefined || kind !== 'typical') return [];
+  const listNodes = ({ targets }: FaultRow): string[] =>
+    targets.flatMap((target) => {
+      const ends = target.split('>');
+      if (ends.length === 1) return ends;
+      return ends.includes(leader) ? ends.filter((end) => end !== leader) : [];
+    });
+  const [follower, other] = new Set(blamed.flatMap(listNodes));
+  if (follower === undefined || follower === leader || other !== undefined) return [];
+  return faults.filter(
+    (fault) =>
+      (haltsNode(fault) || blocksLink(fault) || delaysWrites(fault)) &&
+      listNodes(fault).some((node) => node !== leader && node !== follower),
+  );
 }
 
 function formatCircumstances(slowdown: Slowdown, run: RunRows): string {

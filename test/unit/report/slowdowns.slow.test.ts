@@ -68,6 +68,31 @@ describe('the effect of a fault', () => {
     });
   });
 
+  it.each([
+    [{ kill: 'n2' }, /after n2 was killed and syncs on n3 were delayed/],
+    [{ delay: { on: 'of n2', by: '60ms' } }, /while messages .*n2.* and syncs on n3 were delayed/],
+  ])('names the earlier fault %j, without which a slow follower would not matter', async (earlier, text) => {
+    const lead = [{ campaign: 'n1' }, { wait: 'n1 is leader' }];
+    const steps = [
+      ...lead,
+      { after: '3s', ...earlier },
+      { after: '3s', ...slowDisk('n3') },
+      { after: '3s', end: 'run' },
+    ];
+    const cluster = { nodes: 3, profile: 'etcd', awaitLeader: false };
+    const { summary } = await diagnoseScenario({ cluster, workload, steps }, 1);
+    expect(summary.outcome).toMatch(text);
+    expect(summary.effects).toMatchObject([{ faults: ['f1', 'f2'] }]);
+  });
+
+  it('does not name a follower that is down if the leader itself is slow', async () => {
+    const steps = [
+      { after: '3s', kill: '$a' },
+      { after: '3s', ...slowDisk('$leader') },
+    ];
+    expect((await diagnoseScenario(compose(steps), 1)).summary.effects).toMatchObject([{ faults: ['f2'] }]);
+  });
+
   const after = '1s';
   const stalls = { cpuStall: { node: '$leader', busy: '50ms', every: '270ms' } };
   it.each<[string, object[], string[], string[]]>([
