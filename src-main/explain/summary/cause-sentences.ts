@@ -236,7 +236,10 @@ function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefi
   const [ns, otherNs] = new Set(prolonged.map(({ preventedElectionNs = 0 }) => preventedElectionNs));
   const effect =
     ns && otherNs === undefined ? `prevented an election for ${formatDuration(ns)}` : 'prolonged the outage';
-  return `${start}, and ${formatNouns(prolonged, run)} then ${isEstimate ? 'probably ' : ''}${effect}`;
+  // A fault that was already active did not follow the one that began the outage.
+  const startNs = Math.max(incident.atNs, ...listInjected(began, run).map(({ fromNs }) => fromNs));
+  const then = injected.some(({ fromNs }) => fromNs < startNs) ? '' : 'then ';
+  return `${start}, and ${formatNouns(prolonged, run)} ${then}${isEstimate ? 'probably ' : ''}${effect}`;
 }
 
 /** Says how the nodes went down, unless they were just killed, stopped or paused. */

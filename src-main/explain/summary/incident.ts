@@ -105,8 +105,12 @@ async function diagnose(
     (fault) =>
       fault.type === 'crash' || blamed.includes(fault.id) || (period && hasTakenLeaderDown(fault, period)),
   );
-  const isSame = blamed.length === 0 || triggers.length === rows.triggers.length;
-  return { ...(isSame ? claimed : await claimIncident(ask, { ...rows, triggers }, run)), ...found };
+  const isRecorded = !hasServerClocks(run.info.coverage);
+  const isExplained = blamed.length > 0 || (isRecorded && found.causes[0]?.certainty === 'logged');
+  if (!isExplained || triggers.length === rows.triggers.length) return { ...claimed, ...found };
+  const starts = [...triggers, ...rows.periods, ...rows.stalls].map(({ fromNs }) => fromNs);
+  const atNs = isRecorded ? Math.min(...starts) : rows.atNs;
+  return { ...(await claimIncident(ask, { ...rows, triggers, atNs }, run)), ...found };
 }
 
 function toMeasure({ ns, certainty, isOpen }: ReturnType<typeof sumOutageTime>): Incident['outage'] {

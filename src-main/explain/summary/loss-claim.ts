@@ -145,8 +145,16 @@ function claimOwnFault({ reported, triggers, period, isRecorded, base }: LossFac
 }
 
 /** The leader reported its loss at once, or stepped down later because of a stalled disk, while it had a quorum. */
-function claimPromptReport({ reported, triggers, event, base }: LossFacts): LossClaim | undefined {
-  const slackNs = reported.how === 'went-down' && triggers.length === 0 ? WINDOW_NS.faultApplied : 0;
+function claimPromptReport({
+  reported,
+  triggers,
+  event,
+  base,
+  isRecorded,
+}: LossFacts): LossClaim | undefined {
+  // In a recording, a stop without a fault is the end of the run.
+  const hasExited = reported.how === 'went-down' && !(isRecorded && reported.outage === 'stopped');
+  const slackNs = hasExited && triggers.length === 0 ? WINDOW_NS.faultApplied : 0;
   const isPrompt = (reported.reportedNs ?? Infinity) <= base.atNs + slackNs;
   return isPrompt || (event?.kind === 'role' && event.reasonCode === 'disk-stalled') ? reported : undefined;
 }

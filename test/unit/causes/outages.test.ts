@@ -277,6 +277,35 @@ describe('the causes of an outage', () => {
     expect(summary.outcome).toMatch(/^The outages add up to \d+ ms; /);
   });
 
+  it('do not put an earlier fault after the one that began the outage', async () => {
+    const { headline } = await run(
+      {},
+      [
+        { kill: 'n3', for: '6s' },
+        { after: '1s', isolate: 'n1' },
+      ],
+      9,
+    );
+    expect(headline).toMatch(/because n1 was isolated, and the kill of n3 prevented an election for /);
+  });
+
+  it('do not date a forced election from a harmless fault just before it', async () => {
+    const steps = [
+      { partition: { groups: [['n1', 'n2', 'n3', 'n4'], ['n5']] } },
+      { after: '60ms', campaign: 'n2' },
+    ];
+    const { incident, outages } = await run({ nodes: 5, profile: 'raft-paper' }, steps, 0.1, 0);
+    expect(incident.causes[0]?.title).toBe('Forced election on n2');
+    expect(incident.atNs).toBe(outages.at(-1)?.fromNs);
+  });
+
+  it('do not take the end of the run for the loss of a leader that was deposed just before', async () => {
+    const cut = { loss: { on: 'n2>n1', share: '100%' } };
+    const steps = [cut, { after: '1s', campaign: 'n2' }, { wait: 'n2 is leader' }];
+    const { incident } = await run({ profile: 'raft-paper' }, steps, 0, 0);
+    expect(incident.row.what).toMatch(/^n1 was deposed/);
+  });
+
   it('include what prevented an election', async () => {
     const cut = { after: '400ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '5s' };
     const { headline, causes } = await run({}, [{ kill: 'n1', for: '300ms' }, cut], 8);
