@@ -7,7 +7,7 @@ import { getClusterConfiguration } from '../wording/membership.ts';
 import { loadEvents, type NarratedCount, type NarrationSource } from './happening.ts';
 
 /** Returns the voters as a node knows them or, without a node, as the cluster does. */
-export function getKnownVoters({ nodes }: ClusterState, node?: NodeId): Voters {
+function getKnownVoters({ nodes }: ClusterState, node?: NodeId): Voters {
   const known = nodes.find(({ id }) => id === node)?.configuration ?? getClusterConfiguration(nodes);
   return getVoters(
     known?.configuration,
