@@ -99,16 +99,25 @@ describe('basic Paxos', () => {
     },
   );
 
-  it('says whose clients waited, and why, while other proposers succeed', async () => {
-    const loss = { loss: { on: 'to n3', messages: 'Chosen', share: '100%' } };
-    const steps = [loss, put('n1'), strand('n3'), { after: '700ms', ...put('n2') }, { after: '2s', ...END }];
-    const { outagesMs, headline, outcome } = await run(BASIC, steps);
-    expect(outagesMs).toEqual([]);
-    expect(headline).toMatch(
-      /^Clients of n3 waited at least 2\.\d+ s, because 100% of the Chosen messages .* lost$/,
-    );
-    expect(outcome).toBe('The other nodes had no outage in that time.');
-  });
+  it.each([['to n3'], [['n1>n3', 'n2>n3', 'n3>n2']]])(
+    'says whose clients waited, and why, while other proposers succeed (%j)',
+    async (on) => {
+      const loss = { loss: { on, messages: 'Chosen', share: '100%' } };
+      const steps = [
+        loss,
+        put('n1'),
+        strand('n3'),
+        { after: '700ms', ...put('n2') },
+        { after: '2s', ...END },
+      ];
+      const { outagesMs, headline, outcome } = await run(BASIC, steps);
+      expect(outagesMs).toEqual([]);
+      expect(headline).toMatch(
+        /^Clients of n3 waited at least 2\.\d+ s, because 100% of the Chosen messages .* lost$/,
+      );
+      expect(outcome).toBe('The other nodes had no outage in that time.');
+    },
+  );
 
   it('has an outage if no proposer can succeed, although one of them is also behind', async () => {
     const lose = (on: string, messages: string) => ({ loss: { on, messages, share: '100%' } });

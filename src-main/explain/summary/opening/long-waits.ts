@@ -9,6 +9,7 @@ import type {
   TraceQueryFunction,
 } from '../../../api/index.ts';
 import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
+import { formatLinkName } from '../../../trace/model/faults/links.ts';
 import { isWaitMuchLonger } from '../../wording/client-wait.ts';
 import { isActiveAt, type RunRows } from '../find-incidents.ts';
 import { listOutagesDuring } from '../leaderless-time.ts';
@@ -65,7 +66,7 @@ async function listNotableWaits(
   return [around, longest].filter((wait) => wait !== null);
 }
 
-/** Returns the only node that received the operations that waited, if a fault blocked it or its inbound links. */
+/** Returns the only node that received the operations that waited, if a fault blocked it or left it behind. */
 async function findCutOffNode(
   ask: TraceQueryFunction,
   { fromNs, toNs }: LongestWait,
@@ -92,7 +93,23 @@ async function findCutOffNode(
   const [node, other] = receivers;
   if (node === undefined || other !== undefined) return undefined;
   const blocking = faults.filter((fault) => getFaultEffect(fault).blocks && isActiveAt(fault, middleNs));
-  const [inbound, more] = blocking.filter(({ targets }) => targets.some((link) => link.endsWith(`>${node}`)));
-  const fault = blocking.find((one) => findFaultyNode(one) === node) ?? (more ? undefined : inbound);
+  const fault =
+    blocking.find((one) => findFaultyNode(one) === node) ??
+    (await findLearningFault(ask, node, blocking, middleNs));
   return fault && { node, fault };
+}
+
+/** Returns a fault that kept a node from learning the chosen values from every node that was ahead of it. */
+async function findLearningFault(
+  ask: TraceQueryFunction,
+  node: NodeId,
+  blocking: readonly FaultRow[],
+  atNs: number,
+): Promise<FaultRow | undefined> {
+  const faults = blocking.filter((fault) => getFaultEffect(fault).messages?.includes('Chosen'));
+  if (faults.length === 0) return undefined;
+  const { nodes } = await ask('stateAt', { atNs: Math.round(atNs) });
+  const known = nodes.find(({ id }) => id === node)?.commit ?? Infinity;
+  const links = nodes.filter(({ commit }) => commit > known).map(({ id }) => formatLinkName(id, node));
+  return faults.find(({ targets }) => links.length > 0 && links.every((link) => targets.includes(link)));
 }
