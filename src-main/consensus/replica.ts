@@ -411,8 +411,10 @@ export type ReplicaTransition =
       readonly term: Term;
       readonly ballot: Term;
       readonly peer?: NodeId;
+      /** Set if the node had no values for the slots and wrote these itself, which only a faulty node does. */
+      readonly entries?: readonly { readonly id?: OperationId; readonly data: string }[];
     }
-  /** Entries `first..last` were removed because they conflict with the leader's. */
+  /** The log's last entries `first..last` were removed. A correct node removes only those that conflict with the leader's. */
   | { readonly kind: 'truncate'; readonly first: LogIndex; readonly last: LogIndex; readonly reason: string }
   /** The commit index advanced. `hash` is the cumulative hash of the log up to `to`. */
   | { readonly kind: 'commit'; readonly from: LogIndex; readonly to: LogIndex; readonly hash: ChainHash }

@@ -1,5 +1,6 @@
 /** Compares the fates that the lab derives from a trace with what the nodes really had. */
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { readDisk } from '../../src-main/checks/disks/disk.ts';
 import { resolveClusterSetup } from '../../src-main/scenarios/cluster-setup.ts';
 import { planScenarioRun } from '../../src-main/scenarios/planning/plan-scenario-run.ts';
@@ -48,7 +49,7 @@ export async function compareWithOracle(run: FateRun): Promise<FateComparison> {
       const afterChange = () => random.pick(oracle.changes).atNs + INSTANT_NS;
       const result: FateComparison = { fates: [], errors: [] };
       for (const atNs of [random.integer(0, durationNs), afterChange(), afterChange(), durationNs])
-        await compareAt(ask, oracle, ids, atNs, result);
+        await compareAt(ask, oracle, ids, atNs, planned.options.quorums?.accept, result);
       return result;
     });
   }).finally(stopWatching);
@@ -59,11 +60,13 @@ async function compareAt(
   oracle: LogOracle,
   ids: readonly string[],
   atNs: number,
+  quorum: number | undefined,
   { fates, errors }: FateComparison,
 ): Promise<void> {
   const findTruth = oracle.at(atNs);
   const counts = Object.fromEntries(FATES.map((fate) => [fate, 0]));
-  for (const { operation, outcome, fate, nodes, tookEffect } of await readFates(ask, ids, atNs)) {
+  for (const write of await readFates(ask, ids, atNs)) {
+    const { operation, outcome, fate, nodes, tookEffect } = write;
     const truth = findTruth(operation, outcome === 'ok');
     const wrong = (text: string) => errors.push(`${operation} at ${atNs} ns ${text}`);
     fates.push(truth.fate);
@@ -72,10 +75,45 @@ async function compareAt(
     else if (nodes.some((node) => !truth.nodes.includes(node))) wrong(`is not on all of ${nodes.join(', ')}`);
     else if (fate === 'committed' && tookEffect === !((oracle.effects.get(operation) ?? Infinity) <= atNs))
       wrong(`is wrongly said to have ${tookEffect ? 'an' : 'no'} effect`);
+    else compareDisks(write, oracle, atNs, quorum).forEach(wrong);
   }
   const counted = (await ask('fateCounts', { atNs })).counts;
   if (FATES.some((fate) => counted[fate] !== counts[fate]))
     errors.push(`the counts at ${atNs} ns are ${JSON.stringify(counts)}, not ${JSON.stringify(counted)}`);
+}
+
+/** @param quorum The size of a flexible quorum. */
+function compareDisks(
+  write: WriteFate,
+  oracle: LogOracle,
+  atNs: number,
+  quorum: number | undefined,
+): string[] {
+  const { entry, nodes, storedOn, mostNodes, mostVoters } = write;
+  if (entry === null) return [];
+  const { spreads, disks } = oracle.followDisks({ ...entry, id: write.operation }, atNs);
+  const counts = spreads.map(({ disks, configuration: { voters, outgoing } }) => {
+    const sets = [outgoing, voters].filter((set) => set.length > 0);
+    const shares = sets.map(
+      (set) => [set.filter((node) => disks.includes(node)).length, set.length] as const,
+    );
+    const isQuorum = shares.every(([count, all]) => (quorum ? count >= quorum : count * 2 > all));
+    return { isQuorum, shares, voters: disks.filter((node) => sets.flat().includes(node)).length };
+  });
+  const [best] = counts.sort((a, b) => Number(b.isQuorum) - Number(a.isQuorum) || b.voters - a.voters);
+  const said = {
+    storedOn: nodes.filter((node) => storedOn.includes(node)),
+    mostNodes,
+    isQuorum: mostVoters?.isQuorum,
+    shares: mostVoters?.sets.map(({ counted, voters }) => [counted.length, voters.length]),
+  };
+  const truth = {
+    storedOn: nodes.filter((node) => disks.includes(node)),
+    mostNodes: Math.max(0, ...spreads.map(({ disks }) => disks.length)),
+    isQuorum: best?.isQuorum,
+    shares: best?.shares,
+  };
+  return isDeepStrictEqual(said, truth) ? [] : [`has ${JSON.stringify(truth)}, not ${JSON.stringify(said)}`];
 }
 
 /** Runs real processes in `folder`. A write must be committed exactly if every node has applied an entry with it. */

@@ -57,7 +57,10 @@ export class NodeStateTracker {
       node.overwritten = node.log.append(event.first, event.last, event.term);
     },
     accept: (event, at) => this.node(at.source).log.write(event.first, event.last, event.term),
-    choose: (event, at) => this.node(at.source).log.write(event.first, event.last, event.term),
+    choose: (event, at) => {
+      // A value that the node made up is not the one that its ballot proposed.
+      if (event.entries === undefined) this.node(at.source).log.write(event.first, event.last, event.term);
+    },
     truncate: (event, at) => this.node(at.source).log.truncate(event.first),
     compact: (event, at) => this.node(at.source).log.compact(event.to, event.term),
     snapshot: (event, at) => {

@@ -93,9 +93,10 @@ function putSnapshot({ snapshot, log, out }: LearnerState): void {
  * Discards the accepted values after slot `kept`. A correct replica always keeps them all, so this has an
  * effect only with a deliberately injected bug.
  */
-export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
+export function dropSlotsAfter(learner: LearnerState, kept: LogIndex, reason: string): void {
   const { log, out } = learner;
   if (kept >= log.lastIndex) return;
+  out.transitions.push({ kind: 'truncate', first: kept + 1, last: log.lastIndex, reason });
   out.deletes.push({ space: 'log', from: kept + 1, to: log.lastIndex });
   log.dropSlotsAfter(kept);
 }

@@ -49,7 +49,10 @@ const MUTATIONS = {
    */
   'gap-applied-over': {
     fillGap(paxos, index) {
-      writeSlot(paxos, { index, term: paxos.promise, kind: 'no-op', data: '' }, paxos.promise, false);
+      const { promise: ballot, out } = paxos;
+      writeSlot(paxos, { index, term: ballot, kind: 'no-op', data: '' }, ballot, false);
+      const entries = [{ data: '' }];
+      out.transitions.push({ kind: 'choose', first: index, last: index, term: ballot, ballot, entries });
       return paxos.log.at(index);
     },
   },

@@ -107,7 +107,11 @@ function install(learner: LearnerState, incoming: IncomingPaxosSnapshot): void {
     `the snapshot from ${peer} covers values from ballot ${formatBallot(ballot)}`,
   );
   learner.snapshot = mark;
-  dropSlotsAfter(learner, learner.rules.lastKeptBySnapshot(learner, index));
+  dropSlotsAfter(
+    learner,
+    learner.rules.lastKeptBySnapshot(learner, index),
+    `it installed a snapshot at slot ${index}`,
+  );
   installSnapshotMetadata(learner);
   learner.handedOut = index;
   learner.restoring = true;

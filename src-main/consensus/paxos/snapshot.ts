@@ -37,7 +37,11 @@ export function handleSnapshotSaved(
   const hash = log.hashAt(index);
   learner.snapshot = { index, term, hash, configuration, ballot: highestBallotTo(learner, index) };
   learner.out.transitions.push({ kind: 'snapshot', stage: 'saved', index, term, hash, bytes });
-  dropSlotsAfter(learner, learner.rules.lastKeptBySnapshot(learner, index));
+  dropSlotsAfter(
+    learner,
+    learner.rules.lastKeptBySnapshot(learner, index),
+    `it saved a snapshot at slot ${index}`,
+  );
   compactLog(learner, index - options.snapshotKeepEntries);
 }
 

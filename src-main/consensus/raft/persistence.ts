@@ -48,23 +48,15 @@ export function truncateLog(raft: RaftState, first: LogIndex, reason: string): v
     'a leader never removes entries from its own log (Leader Append-Only, §5.3)',
   );
   invariant(first > raft.commitIndex, 'a committed entry is never removed (Leader Completeness, §5.4)');
-  const last = raft.log.lastIndex;
-  cutFrom(raft, first);
-  raft.out.transitions.push({ kind: 'truncate', first, last, reason });
+  dropEntriesFrom(raft, first, reason);
   rollBackConfigurations(raft, first);
 }
 
-/**
- * Discards the entries after index `kept` without recording it in the trace. Only a deliberately injected bug
- * needs this.
- */
-export function dropEntriesAfter(raft: RaftState, kept: LogIndex): void {
-  cutFrom(raft, kept + 1);
-}
-
 /** Truncates the log, and ensures that writes in flight do not mark the removed indexes as durable. */
-function cutFrom(raft: RaftState, first: LogIndex): void {
-  raft.out.deletes.push({ space: 'log', from: first, to: raft.log.lastIndex });
+export function dropEntriesFrom(raft: RaftState, first: LogIndex, reason: string): void {
+  const last = raft.log.lastIndex;
+  raft.out.transitions.push({ kind: 'truncate', first, last, reason });
+  raft.out.deletes.push({ space: 'log', from: first, to: last });
   raft.log.truncateFrom(first);
   raft.durableIndex = Math.min(raft.durableIndex, first - 1);
   for (const pending of raft.pendingPersists) pending.durableTo = Math.min(pending.durableTo, first - 1);

@@ -16,7 +16,7 @@ import { advanceFollowerCommit } from './commit.ts';
 import { formatLogPosition } from './log.ts';
 import { getConfigurationAtIndex, restoreConfiguration } from './membership.ts';
 import type { InstallSnapshot, InstallSnapshotReplyBody } from './messages.ts';
-import { compactLog, dropEntriesAfter, replaceLogWithSnapshot } from './persistence.ts';
+import { compactLog, dropEntriesFrom, replaceLogWithSnapshot } from './persistence.ts';
 import { recordRejection, sendReply, type RaftState } from './state.ts';
 
 /** Saves a snapshot if enough entries were applied since the last one. */
@@ -66,7 +66,7 @@ export function handleSnapshotSaved(
   raft.snapshot = { index, term, hash, configuration: getConfigurationAtIndex(raft, index) };
   raft.out.transitions.push({ kind: 'snapshot', stage: 'saved', index, term, hash, bytes });
   const kept = raft.rules.lastKeptBySnapshot(raft, index);
-  if (kept < raft.log.lastIndex) dropEntriesAfter(raft, kept);
+  if (kept < raft.log.lastIndex) dropEntriesFrom(raft, kept + 1, `it saved a snapshot at entry ${index}`);
   compactLog(raft, index - raft.options.snapshotKeepEntries);
 }
 

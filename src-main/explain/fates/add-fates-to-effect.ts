@@ -37,12 +37,12 @@ function selectWritesToOldLeader(
     ({ electedNs }) => atNs < electedNs && electedNs < (again?.electedNs ?? Infinity),
   );
   return writes.filter(
-    ({ entry, storedNs }) =>
+    ({ entry, appendedNs }) =>
       isReplaced &&
       entry?.createdBy === lostLeader &&
-      storedNs !== null &&
-      atNs <= storedNs &&
-      storedNs < endNs,
+      appendedNs !== null &&
+      atNs <= appendedNs &&
+      appendedNs < endNs,
   );
 }
 

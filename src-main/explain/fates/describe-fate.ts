@@ -1,5 +1,12 @@
 /** Describes what became of one write or read, for the console, the Inspector, Latency and the terminal. */
-import { formatDuration, formatList, formatValue, formatWrite, pluralize } from '../../api/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  formatList,
+  formatValue,
+  formatWrite,
+  pluralize,
+} from '../../api/index.ts';
 import type { Fate, NodeId, ProtocolVocabulary, StaleRead, WriteFate, WriteStyle } from '../../api/index.ts';
 
 export interface FateWording {
@@ -27,15 +34,25 @@ export function describeFate(write: WriteFate, wording: FateWording): string {
   return [describeUncommitted(write, wording), describeClient(write)].filter(Boolean).join(' ');
 }
 
-function describeCommitted(write: WriteFate, { isFinal }: FateWording): string {
-  const { outcome, nodes } = write;
+function describeCommitted(write: WriteFate, { words, isFinal }: FateWording): string {
+  const { outcome } = write;
   const reply = {
     ok: `, and acknowledged after ${formatWait(write)}`,
     fail: write.tookEffect === false ? '' : `, although it was reported to the client as failed`,
     unknown: `, but the client does not know that: its call ended after ${formatWait(write)}`,
     open: isFinal ? ', but never acknowledged' : ', and not acknowledged yet',
   }[outcome];
-  return `Stored on ${formatNodes(nodes)}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
+  return `${describeHolders(write, words)}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
+}
+
+/** Returns a phrase such as `Stored on n1 and n2 (and appended in memory on n3)`. */
+function describeHolders({ nodes, storedOn }: WriteFate, words: ProtocolVocabulary): string {
+  const { onDisk, inMemory } = Object.groupBy(nodes, (node) =>
+    storedOn.includes(node) ? 'onDisk' : 'inMemory',
+  );
+  const appended = `${words.appended} in memory on ${formatNodes(inMemory ?? [])}`;
+  if (onDisk === undefined) return capitalize(appended);
+  return `Stored on ${formatNodes(onDisk)}${inMemory === undefined ? '' : ` (and ${appended})`}`;
 }
 
 function describeNoEffect({ call }: WriteFate): string {
@@ -46,15 +63,17 @@ function describeNoEffect({ call }: WriteFate): string {
 
 function describeUncommitted(write: WriteFate, { words, isFinal }: FateWording): string {
   const { committed, value } = words;
-  const { nodes, replacedBy } = write;
+  const { removedFrom, replacedBy } = write;
   const isReplaced = replacedBy?.isCommitted === true;
   const rival = `another ${value}${replacedBy?.label ? ` (${replacedBy.label})` : ''} ${isFinal ? 'was' : 'has been'} ${committed} in its place`;
   switch (write.fate) {
     case 'pending':
-      return `Stored on ${formatNodes(nodes)}, but ${isReplaced ? rival : `not ${committed}${isFinal ? '' : ' yet'}`}.`;
+      return `${describeHolders(write, words)}, but ${isReplaced ? rival : `not ${committed}${isFinal ? '' : ' yet'}`}.`;
     case 'removed':
       return `It was ${isFinal ? 'never' : 'not'} ${committed}. ${describeRemoval(write, words)}.`;
     case 'not-stored':
+      if (removedFrom.length > 0)
+        return `It was ${words.appended} in memory on ${formatNodes(removedFrom)}, but was dropped before it reached a disk.`;
       return isFinal ? 'No node ever stored it.' : 'No node has stored it.';
     case 'lost': {
       const was = write.committedNs === null ? 'acknowledged' : committed;

@@ -1,13 +1,14 @@
 /** Names the writes that did not end as their clients hoped or believe, and the stale reads. */
 import {
   formatList,
+  formatQuorumCount,
   formatValue,
   formatWrite,
   getVocabulary,
   pluralize,
   uncapitalize,
 } from '../../api/index.ts';
-import type { ProtocolVocabulary, StaleRead, TraceInfo, WriteFate } from '../../api/index.ts';
+import type { NodeId, ProtocolVocabulary, StaleRead, TraceInfo, WriteFate } from '../../api/index.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { areAllWritesListed, type RunFates } from './load-run-fates.ts';
@@ -16,11 +17,13 @@ import { areAllWritesListed, type RunFates } from './load-run-fates.ts';
 const KINDS = [
   'acknowledged-lost',
   'committed-lost',
-  'removed-from-majority',
+  'removed-from-quorum',
   'removed',
+  'unstored',
   'unacknowledged',
   'unacknowledged-without-effect',
   'pending',
+  'pending-in-memory',
 ] as const;
 type Kind = (typeof KINDS)[number];
 
@@ -44,7 +47,7 @@ function describeNotableCalls(fates: RunFates, info: TraceInfo): string[] {
   return [
     ...describeNotableWrites(select('lost'), fates, info),
     ...describeStaleReads(fates.staleReads, info),
-    ...describeNotableWrites(select('removed', 'committed'), fates, info),
+    ...describeNotableWrites(select('removed', 'not-stored', 'committed'), fates, info),
   ];
 }
 
@@ -76,18 +79,20 @@ export function describeNotableWrites(
   info: TraceInfo,
   qualifier = '',
 ): string[] {
-  const byKind = Map.groupBy(writes, (write) => classify(write, fates, info));
+  const byKind = Map.groupBy(writes, (write) => classify(write, fates));
   return KINDS.flatMap((kind) => {
     const alike = byKind.get(kind);
     return alike ? `${nameWrites(alike, qualifier)} ${describeKind(kind, alike, fates, info)}` : [];
   });
 }
 
-function classify(write: WriteFate, { isFinal }: RunFates, { nodes }: TraceInfo): Kind | undefined {
+function classify(write: WriteFate, { isFinal }: RunFates): Kind | undefined {
   const { fate, outcome } = write;
   if (fate === 'lost') return outcome === 'ok' ? 'acknowledged-lost' : 'committed-lost';
-  if (fate === 'removed') return write.mostNodes > nodes.length / 2 ? 'removed-from-majority' : 'removed';
-  if (fate === 'pending') return 'pending';
+  if (fate === 'removed') return write.mostVoters?.isQuorum ? 'removed-from-quorum' : 'removed';
+  if (fate === 'not-stored') return write.entry === null ? undefined : 'unstored';
+  if (fate === 'pending')
+    return selectStored(write, write.nodes).length > 0 ? 'pending' : 'pending-in-memory';
   const isUnaware =
     outcome === 'unknown' ||
     (outcome === 'open' && isFinal) ||
@@ -128,26 +133,53 @@ function describeKind(kind: Kind, writes: readonly WriteFate[], fates: RunFates,
       if (!writes.every(({ replacedBy }) => replacedBy?.isCommitted)) return `${promised} and then lost`;
       return `${promised}, but ${only ? rival : `other ${words.values}`} ${was} ${committed} in ${only ? 'its' : 'their'} place`;
     }
-    case 'removed-from-majority':
+    case 'removed-from-quorum':
     case 'removed': {
-      const where =
-        kind === 'removed'
-          ? formatHolders(only?.removedFrom)
-          : ` on a majority${only ? ` (${only.mostNodes} of ${info.nodes.length} nodes)` : ' of the nodes'}`;
+      const where = kind === 'removed' ? formatDisks(only) : formatQuorum(writes, info);
       return `${was} stored${where} but ${never} ${committed}, and ${rival ? `${rival} replaced it` : `${was} removed`}`;
     }
+    case 'unstored':
+      return `${was} ${words.appended} in memory${formatHolders(only?.removedFrom)} but ${was} dropped before ${only ? 'it' : 'they'} reached a disk`;
     case 'unacknowledged':
       if (only?.outcome === 'fail') return `was ${committed}, but was reported to its client as failed`;
       return `${was} ${committed}, but ${clients}`;
     case 'unacknowledged-without-effect':
       return `${was} ${committed} but changed nothing, and ${clients}`;
-    case 'pending': {
-      const stored = `${was} stored${formatHolders(only?.nodes)}`;
+    case 'pending':
+    case 'pending-in-memory': {
+      const stored =
+        kind === 'pending'
+          ? `${was} stored${formatHolders(only && selectStored(only, only.nodes))}`
+          : `${was} ${words.appended} in memory${formatHolders(only?.nodes)}`;
       if (rival && only.replacedBy?.isCommitted)
         return `${stored}, but ${rival} was ${committed} in its place`;
       return `${stored} but not ${committed} ${fates.isFinal ? 'by the end of the run' : 'so far'}`;
     }
   }
+}
+
+function selectStored({ storedOn }: WriteFate, nodes: readonly NodeId[]): NodeId[] {
+  return nodes.filter((node) => storedOn.includes(node));
+}
+
+/** Names the nodes that stored a write. If some of them had no vote, it adds the count of the voters. */
+function formatDisks(write: WriteFate | undefined): string {
+  if (!write?.mostVoters) return '';
+  const { storedOn, mostVoters } = write;
+  const nodes = formatHolders(storedOn);
+  if (storedOn.every((node) => mostVoters.sets.every(({ voters }) => voters.includes(node)))) return nodes;
+  const count = formatQuorumCount(mostVoters, 'voters');
+  return nodes === '' ? ` on ${count}` : `${nodes} (${count})`;
+}
+
+/** Returns a phrase such as ` on a majority (3 of 5 nodes)`. Only that of a single write has the count. */
+function formatQuorum(writes: readonly WriteFate[], { nodes }: TraceInfo): string {
+  const counts = writes.flatMap(({ mostVoters }) => mostVoters ?? []);
+  const name = counts.every((count) => count.name === 'majority') ? 'majority' : 'quorum';
+  const isEveryNode = counts.every(({ sets }) => sets.every(({ voters }) => voters.length === nodes.length));
+  const noun = isEveryNode ? 'nodes' : 'voters';
+  const [only, second] = counts;
+  return ` on a ${name} ${only && !second ? `(${formatQuorumCount(only, noun)})` : `of the ${noun}`}`;
 }
 
 function formatHolders(nodes: readonly string[] = []): string {

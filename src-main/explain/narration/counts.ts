@@ -1,4 +1,4 @@
-/** Counts the voters that have a write, with the configuration at that time. */
+/** Counts the voters that have a write on disk, with the configuration at that time. */
 import { countQuorum, formatQuorumCount, getVoters, readQuorums } from '../../api/index.ts';
 import type { ClusterState, NodeId, Voters, WriteFate } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
@@ -32,7 +32,7 @@ export async function loadDecidingVoters(
 /** By default, a write is counted with the voters of its leader, for as long as that node leads. */
 export function countCopies(
   { info, state }: NarrationSource,
-  { operation, nodes, entry }: WriteFate,
+  { operation, nodes, storedOn, entry }: WriteFate,
   voters?: Voters,
 ): NarratedCount {
   const leader = state.nodes.find(
@@ -41,7 +41,7 @@ export function countCopies(
   const count = countQuorum(
     voters ?? getKnownVoters(state, leader?.id),
     readQuorums(info.options).commit,
-    (node) => nodes.includes(node),
+    (node) => nodes.includes(node) && storedOn.includes(node),
   );
   return { subject: operation, ...count };
 }

@@ -28,7 +28,7 @@ export function formatWrites(writes: readonly WriteFate[]): string {
 
 function findLatest(
   writes: readonly WriteFate[],
-  time: 'storedNs' | 'committedNs' | 'removedNs',
+  time: 'appendedNs' | 'committedNs' | 'removedNs',
 ): { write: WriteFate; atNs: Nanoseconds } | undefined {
   const timed = writes.flatMap((write) => (write[time] === null ? [] : { write, atNs: write[time] }));
   return timed.sort((a, b) => a.atNs - b.atNs).at(-1);
@@ -38,7 +38,7 @@ function findStored(source: NarrationSource): Happening | null {
   const { writes, words, info } = source;
   const latest = findLatest(
     writes.filter(({ fate }) => fate === 'pending'),
-    'storedNs',
+    'appendedNs',
   );
   const entry = latest?.write.entry;
   // In basic Paxos, the ballot says the same.
@@ -47,16 +47,17 @@ function findStored(source: NarrationSource): Happening | null {
   const label = formatWrite(write, 'label');
   const count = countCopies(source, write);
   const share = formatShare(count, source);
+  const isStored = write.storedNs !== null;
   const text = !hasBallots(info.protocol)
-    ? `${entry.createdBy} received ${label} and stored it on ${share}.`
-    : `${entry.createdBy} proposed ${label} for slot ${entry.index}, and ${share} accepted it.`;
+    ? `${entry.createdBy} received ${label} and ${isStored ? `stored it on ${share}` : 'appended it to its log'}.`
+    : `${entry.createdBy} proposed ${label} for slot ${entry.index}${isStored ? `, and ${share} accepted it` : ''}.`;
   return {
     topic: 'stored',
     subject: write.operation,
     atNs,
     text,
     brief: '',
-    counts: [count],
+    counts: isStored ? [count] : [],
     openSinceNs: atNs,
   };
 }

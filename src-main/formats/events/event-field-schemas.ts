@@ -44,6 +44,14 @@ const reasonCode = optional(oneOf(...REASON_CODES));
 const logEnd = recordOf({ index: countField, term: countField });
 const run = recordOf({ first: countField, last: countField, term: countField, ballot: optional(countField) });
 const created = optional(listOf(recordOf({ id: optional(operationIdField), data: commandField })));
+const unrecordedChange = recordOf({
+  kind: oneOf('truncate', 'choose'),
+  atNs: countField,
+  seq: countField,
+  first: countField,
+  last: countField,
+  term: countField,
+});
 const configuration = recordOf({
   voters: listOf(sourceField),
   outgoing: listOf(sourceField),
@@ -102,6 +110,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     term: countField,
     ballot: countField,
     peer: optional(sourceField),
+    entries: created,
   },
   truncate: { first: countField, last: countField, reason: protocolTextField },
   commit: { from: countField, to: countField, hash: chainHashField },
@@ -199,6 +208,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     storageId: optional(diskIdField),
     ignoresDiskId: optional(booleanField),
     untold: optional(listOf(oneOf('pid', 'applied', 'disk', 'log'))),
+    unrecorded: optional(listOf(unrecordedChange)),
   },
   'node-stopped': { reason: diagnosticField },
   send: { to: sourceField, type: identifierField, term: countField, bytes: countField, body: objectField },

@@ -125,6 +125,9 @@ export class AcceptorDiskReconstructor {
         for (let slot = event.first; slot <= event.last; slot++) this.#promise(slot, event.ballot);
         this.#hold(event);
         break;
+      case 'truncate':
+        this.#change(({ slots }) => slots.splice(event.first));
+        break;
       case 'commit':
         this.#chosen = { index: event.to, hash: event.hash };
         if (event.step === this.#step) this.#writeChosenPrefix();

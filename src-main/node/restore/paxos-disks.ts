@@ -27,6 +27,7 @@ export const PAXOS_DISK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>
   'node-started',
   'accept',
   'choose',
+  'truncate',
   'commit',
   'snapshot',
   'compact',

@@ -6,8 +6,9 @@ import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-option
 import { readCoverageTable } from '../coverage-rows.ts';
 import { hasImportedHistory } from '../model/coverage/coverage.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { convertStates } from './convert-states.ts';
+import { convertStates, skipIfDamaged } from './convert-states.ts';
 import { recountLatencies } from './recount-latencies.ts';
+import { addUnrecordedChanges } from './unrecorded-changes.ts';
 
 const NO_DISK_HOLDS = 'At the end of the run, no disk holds ';
 /** The coarsest timer that the lab knows fires every 15.6 ms, and a client pauses for 20 ms after a failure. */
@@ -24,6 +25,7 @@ export function convertRun(database: SqliteDatabase): void {
   separateTimerLateness(database);
   setDueTimes(database);
   markDiscardedCalls(database);
+  skipIfDamaged(() => addUnrecordedChanges(database));
   convertStates(database);
 }
 

@@ -84,7 +84,7 @@ function storeIfChanged(
 }
 
 /** A trace with malformed rows keeps its stored states, so that it opens and the verification can report the damage. */
-function skipIfDamaged(convert: () => void): void {
+export function skipIfDamaged(convert: () => void): void {
   try {
     convert();
   } catch (error) {

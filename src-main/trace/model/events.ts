@@ -267,6 +267,17 @@ type OperatorEvent =
   | { readonly kind: 'fault-applied'; readonly fault: FaultId }
   | { readonly kind: 'fault-lifted'; readonly fault: FaultId };
 
+/**
+ * A node in `term` removed the entries `first..last`, or chose no-ops for those slots, just before its event `seq`.
+ * An event cannot be inserted for it, because that would change the ids of all later events.
+ */
+export interface UnrecordedChange extends Pick<EventHeader, 'atNs' | 'seq'> {
+  readonly kind: 'truncate' | 'choose';
+  readonly first: LogIndex;
+  readonly last: LogIndex;
+  readonly term: Term;
+}
+
 type NodeEvent =
   /**
    * The first event that a node records after it starts or restarts. It contains the state that the node
@@ -297,6 +308,8 @@ type NodeEvent =
        * appends and commits are not recorded.
        */
       readonly untold?: readonly ('pid' | 'applied' | 'disk' | 'log')[];
+      /** The changes to its log for which this process recorded no event. Only converted traces have them. */
+      readonly unrecorded?: readonly UnrecordedChange[];
     }
   | { readonly kind: 'node-stopped'; readonly reason: string }
   | { readonly kind: 'timer-fired'; readonly timer: string; readonly lateNs: Nanoseconds }

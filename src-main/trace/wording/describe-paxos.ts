@@ -36,9 +36,13 @@ export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary)
       return `${source} accepts ${slots(first, last)} in ballot ${number(ballot)}${from}`;
     }
     case 'choose': {
+      if (event.entries !== undefined)
+        return `${source} writes a no-op into ${slots(event.first, event.last)}, for which it has no value, and marks it as chosen`;
       const how = event.peer === undefined ? 'knows' : `learns from ${event.peer}`;
       return `${source} ${how} that ${slots(event.first, event.last)} (ballot ${number(event.term)}) ${areChosen(event)}`;
     }
+    case 'truncate':
+      return `${source} removes ${slots(event.first, event.last)} from its log: ${event.reason}`;
     case 'commit': {
       const last = event.to;
       const first = event.from + 1;

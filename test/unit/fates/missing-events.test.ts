@@ -20,6 +20,14 @@ const append = (id: string | undefined, term: number): EventPayload => ({
 });
 const COMMIT: EventPayload = { kind: 'commit', from: 0, to: 1, hash: 0 };
 const TRUNCATE: EventPayload = { kind: 'truncate', first: 1, last: 1, reason: 'conflict' };
+const SYNC: EventPayload = {
+  kind: 'persist-completed',
+  ids: [1],
+  tookNs: MS,
+  lastIndex: 1,
+  term: 1,
+  votedFor: null,
+};
 const REPLY: EventPayload = { kind: 'complete', operation: 'c1/1', outcome: 'ok', attempts: 1 };
 
 /** Records one write and the given events, 1 ms apart, and returns the fate of the write. */
@@ -51,7 +59,7 @@ async function readFate(coverage: Coverage, events: readonly [string, EventPaylo
   });
 }
 
-const STORED: [string, EventPayload] = ['n1', append('c1/1', 1)];
+const APPENDED: [string, EventPayload] = ['n1', append('c1/1', 1)];
 const REPLACED: [string, EventPayload][] = [
   ['n2', append(undefined, 2)],
   ['n2', COMMIT],
@@ -59,11 +67,12 @@ const REPLACED: [string, EventPayload][] = [
 
 describe.each([
   ['not-stored', 'unknown', 'unknown', []],
-  ['pending', 'unknown', 'unknown', [STORED]],
-  ['removed', 'unknown', 'unknown', [STORED, ['n1', TRUNCATE]]],
-  ['committed', 'committed', 'committed', [STORED, ['n1', COMMIT]]],
-  ['lost', 'lost', 'lost', [STORED, ['n1', COMMIT], ...REPLACED]],
-  ['lost', 'lost', 'unknown', [STORED, ['load', REPLY], ...REPLACED]],
+  ['pending', 'unknown', 'unknown', [APPENDED]],
+  ['not-stored', 'unknown', 'unknown', [APPENDED, ['n1', TRUNCATE]]],
+  ['removed', 'unknown', 'unknown', [APPENDED, ['n1', SYNC], ['n1', TRUNCATE]]],
+  ['committed', 'committed', 'committed', [APPENDED, ['n1', COMMIT]]],
+  ['lost', 'lost', 'lost', [APPENDED, ['n1', COMMIT], ...REPLACED]],
+  ['lost', 'lost', 'unknown', [APPENDED, ['load', REPLY], ...REPLACED]],
 ] as [string, string, string, [string, EventPayload][]][])(
   'a write that is %s',
   (whole, partial, gapped, events) => {

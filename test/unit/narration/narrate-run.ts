@@ -42,6 +42,7 @@ async function listTimes(ask: TraceQueryFunction, endNs: Nanoseconds): Promise<N
     ],
     ['vote', 'ballot', 'refuse'],
     ['append', 'accept', 'choose', 'commit'],
+    ['persist-completed'],
   ] as const;
   const times = new Set<Nanoseconds>();
   for (const kinds of groups) {

@@ -179,10 +179,10 @@ describe('a run under a workload', () => {
   it('counts the writes after the outage', async () => {
     const { headline, facts, fates, fateCounts } = await run('incidents/stalled-leader-fixed');
     expect(headline).toMatch(/^The Raft cluster had no working leader/);
-    expect(fateCounts.removed).toBeGreaterThan(1);
-    expect(facts[0]).toBe(
-      `${fateCounts.removed} writes were stored and then removed without being committed.`,
-    );
+    // The stalled disk completed one write. The later entries were only in the old leader's memory.
+    expect(fateCounts.removed).toBe(1);
+    expect(fateCounts['not-stored']).toBeGreaterThan(0);
+    expect(facts[0]).toBe('1 write was stored and then removed without being committed.');
     expect(fates).toEqual([]);
   });
 

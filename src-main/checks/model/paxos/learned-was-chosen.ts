@@ -34,7 +34,10 @@ export class LearnedValueWasChosenRule implements InvariantRule {
 
   readonly on: RuleHandlers = {
     commit: ({ from, to }, at) => this.#learn(from + 1, to, at),
-    choose: ({ first, last }, at) => this.#learn(first, last, at),
+    choose: ({ first, last, entries }, at) => {
+      // A slot that the node filled itself is reported again in the same step, like any other chosen slot.
+      if (entries === undefined) this.#learn(first, last, at);
+    },
   };
 
   settle(): void {

@@ -6,7 +6,7 @@ import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, EventOf } from '../events.ts';
 import type { FollowedEntry } from './index-history.ts';
 
-/** An entry as one node stored it, in the event `node/incarnation/seq`. */
+/** An entry as one node appended it, in the event `node/incarnation/seq`. */
 export interface Copy {
   readonly node: NodeId;
   readonly incarnation: number;

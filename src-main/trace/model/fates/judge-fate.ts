@@ -79,8 +79,11 @@ export function judgeWrite(
       entry: entry?.value ?? null,
       nodes: [...(entry?.holders ?? [])],
       removedFrom: [...(entry?.droppedBy.keys() ?? [])],
-      mostNodes: entry?.mostHolders ?? 0,
+      storedOn: [...(entry?.storedOn ?? [])],
+      mostNodes: entry?.mostDisks ?? 0,
+      mostVoters: entry?.mostVoters ?? null,
       replacedBy: replacement ? { ...replacement.value, isCommitted: replacement === rival } : null,
+      appendedNs: entry?.appendedNs ?? null,
       storedNs: entry?.storedNs ?? null,
       committedNs: entry?.committedNs ?? null,
       removedNs: fate === 'removed' || fate === 'lost' ? findRemovalNs(write, fate, attempt) : null,
@@ -110,10 +113,11 @@ function selectFate(attempts: readonly Attempt[], isAcknowledged: boolean): [Fat
   const held = attempts.filter(({ entry }) => entry.holders.size > 0);
   const open = held.findLast(({ rival }) => rival === undefined);
   if (open !== undefined) return ['pending', open];
-  const latest = attempts.toSorted((a, b) => findLastDropNs(a.entry) - findLastDropNs(b.entry)).at(-1);
-  if (isAcknowledged) return ['lost', held.at(-1) ?? latest];
+  const dropped = attempts.toSorted((a, b) => findLastDropNs(a.entry) - findLastDropNs(b.entry));
+  if (isAcknowledged) return ['lost', held.at(-1) ?? dropped.at(-1)];
   if (held.length > 0) return ['pending', held.at(-1)];
-  return [latest === undefined ? 'not-stored' : 'removed', latest];
+  const stored = dropped.findLast(({ entry }) => entry.storedNs !== null);
+  return stored === undefined ? ['not-stored', dropped.at(-1)] : ['removed', stored];
 }
 
 function isCommitted({ entry, rival }: Attempt): boolean {
@@ -145,6 +149,6 @@ function findRemovalNs(write: ClientWrite, fate: Fate, attempt: Attempt | undefi
   return Math.max(promisedNs, Math.min(droppedNs, rival?.committedNs ?? Infinity));
 }
 
-function findLastDropNs({ droppedBy, storedNs }: FollowedEntry): Nanoseconds {
-  return Math.max(storedNs, ...droppedBy.values());
+function findLastDropNs({ droppedBy, appendedNs }: FollowedEntry): Nanoseconds {
+  return Math.max(appendedNs, ...droppedBy.values());
 }

@@ -1,14 +1,23 @@
-/** The changes that can happen at one log index: a node stores, drops or commits an entry. */
+/** The changes that can happen at one log index: a node appends, stores, drops or commits an entry. */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
+import { countQuorum, formsQuorum, type QuorumCount, type QuorumRule, type Voters } from '../quorums.ts';
 import type { Copy } from './entry-copies.ts';
 import type { FollowedEntry, IndexHistory } from './index-history.ts';
 
+/** What decides, at one time, whether the copies of an entry are enough to commit it. */
+export interface CommitQuorum {
+  readonly voters: Voters;
+  readonly rule: QuorumRule;
+}
+
 export interface TrackedIndex extends IndexHistory {
   readonly index: LogIndex;
-  /** What each node has stored here, in order. */
+  /** What each node has appended here, in order. */
   readonly copies: Map<NodeId, Copy[]>;
+  /** What each node's log or snapshot has. Its disk lags behind until its pending writes complete. */
   readonly held: Map<NodeId, FollowedEntry>;
+  readonly onDisk: Map<NodeId, FollowedEntry>;
   /** The entries whose contents are recorded, by term and contents. */
   readonly contents: Map<string, FollowedEntry>;
   /** The acceptances that have reached a disk. */
@@ -28,6 +37,7 @@ export function createTrackedIndex(index: LogIndex): TrackedIndex {
     committed: [],
     copies: new Map(),
     held: new Map(),
+    onDisk: new Map(),
     contents: new Map(),
     accepted: [],
     isChosen: false,
@@ -36,13 +46,16 @@ export function createTrackedIndex(index: LogIndex): TrackedIndex {
   };
 }
 
-export function addEntry(at: TrackedIndex, term: Term, storedNs: Nanoseconds): FollowedEntry {
+export function addEntry(at: TrackedIndex, term: Term, appendedNs: Nanoseconds): FollowedEntry {
   const entry: FollowedEntry = {
     value: { index: at.index, term, createdBy: null, operation: null, label: null },
-    storedNs,
+    appendedNs,
+    storedNs: null,
     holders: new Set(),
     droppedBy: new Map(),
-    mostHolders: 0,
+    storedOn: new Set(),
+    mostDisks: 0,
+    mostVoters: null,
     committedNs: null,
     appliedNs: null,
     isRepeated: false,
@@ -75,7 +88,30 @@ function hold(at: TrackedIndex, node: NodeId, entry: FollowedEntry, atNs: Nanose
   at.held.set(node, entry);
   entry.holders.add(node);
   entry.droppedBy.delete(node);
-  entry.mostHolders = Math.max(entry.mostHolders, entry.holders.size);
+  if (at.onDisk.get(node) !== entry) entry.storedOn.delete(node);
+}
+
+/** Sets what the node's disk has at the index. */
+export function writeToDisk(
+  { onDisk }: TrackedIndex,
+  node: NodeId,
+  entry: FollowedEntry | undefined,
+  { voters, rule }: CommitQuorum,
+  atNs: Nanoseconds,
+): void {
+  if (entry === undefined) onDisk.delete(node);
+  if (entry === undefined || onDisk.get(node) === entry) return;
+  onDisk.set(node, entry);
+  entry.storedOn.add(node);
+  entry.storedNs ??= atNs;
+  entry.mostDisks = Math.max(entry.mostDisks, [...onDisk.values()].filter((one) => one === entry).length);
+  const count = countQuorum(voters, rule, (voter) => onDisk.get(voter) === entry);
+  if (entry.mostVoters === null || isCloserToQuorum(count, entry.mostVoters)) entry.mostVoters = count;
+}
+
+function isCloserToQuorum(count: QuorumCount, other: QuorumCount): boolean {
+  const countVoters = ({ sets }: QuorumCount): number => new Set(sets.flatMap(({ counted }) => counted)).size;
+  return count.isQuorum === other.isQuorum ? countVoters(count) > countVoters(other) : count.isQuorum;
 }
 
 /** A snapshot contains what the node that took it had committed. */
@@ -102,12 +138,17 @@ export function markLearned(at: TrackedIndex, entry: FollowedEntry, atNs: Nanose
 }
 
 /** A value is chosen once a quorum has it on disk in one ballot, even if no node knows (Paxos Made Simple §2.2). */
-export function markDurable(at: TrackedIndex, copy: Copy, acceptQuorum: number, atNs: Nanoseconds): void {
+export function markDurable(
+  at: TrackedIndex,
+  copy: Copy,
+  { voters, rule }: CommitQuorum,
+  atNs: Nanoseconds,
+): void {
   copy.isDurable = true;
   if (!copy.isAcceptance) return;
   at.accepted.push(copy);
   const same = at.accepted.filter(({ entry, ballot }) => entry === copy.entry && ballot === copy.ballot);
-  if (new Set(same.map(({ node }) => node)).size < acceptQuorum) return;
+  if (!formsQuorum(voters, rule, (voter) => same.some(({ node }) => node === voter))) return;
   at.isChosen = true;
   markCommitted(at, copy.entry, atNs);
 }

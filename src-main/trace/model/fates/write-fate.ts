@@ -2,6 +2,7 @@
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
 import type { OperationRow } from '../queries/rows.ts';
+import type { QuorumCount } from '../quorums.ts';
 
 /** What has become of a write at one time, apart from its client's outcome. `resources/docs/measures.md` defines each. */
 export const FATES = ['committed', 'pending', 'removed', 'not-stored', 'lost', 'unknown'] as const;
@@ -47,19 +48,29 @@ export interface WriteFate {
    * if the fate is unknown, or if the write is committed and the trace does not show the result of applying it.
    */
   tookEffect: boolean | null;
-  /** The entry of the attempt that decides the fate. Null if no node has stored the write. */
+  /** The entry of the attempt that decides the fate. Null if no node has appended the write. */
   entry: CreatedValue | null;
-  /** The nodes whose log or snapshot has that entry, in the order in which they stored it. */
+  /** The nodes whose log or snapshot has that entry, in the order in which they got it. */
   nodes: NodeId[];
   /** The nodes that had that entry and no longer have it, in the order in which they removed or lost it. */
   removedFrom: NodeId[];
-  /** The largest number of nodes that had that entry at the same time. */
+  /** Those of `nodes` and `removedFrom` whose copy reached their disk. The others had the entry only in memory. */
+  storedOn: NodeId[];
+  /** The largest number of nodes, voters or not, that had that entry on disk at the same time. */
   mostNodes: number;
+  /**
+   * The voters that had that entry on disk when it came closest to the quorum that commits, in the leader's
+   * configuration at that time. Null if the entry reached no disk.
+   */
+  mostVoters: QuorumCount | null;
   /** The entry that took its index. `isCommitted` is false if that entry has only overwritten it in a log. */
   replacedBy: (CreatedValue & { isCommitted: boolean }) | null;
   /** When it was due. It waited for a free client until `invokedNs`. */
   dueNs: Nanoseconds;
   invokedNs: Nanoseconds;
+  /** When a node created the entry, in memory. */
+  appendedNs: Nanoseconds | null;
+  /** When the entry first reached a disk. */
   storedNs: Nanoseconds | null;
   committedNs: Nanoseconds | null;
   /** When the write became `removed` or `lost`. */

@@ -49,7 +49,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'fault-lifted': { by: 'node', says: 'The fault stops affecting this node. Not recorded in the simulation' },
   'node-started': {
     by: 'node',
-    says: 'The state that the node loaded from disk. `hash` is the log hash at `applied`. `log` lists ranges of entries with the same `term` (in Paxos, also the same `ballot`). `configuration` is the active configuration. `ignoresDiskId` means that the node votes, although the configuration lists another disk for it',
+    says: 'The state that the node loaded from disk. `hash` is the log hash at `applied`. `log` lists ranges of entries with the same `term` (in Paxos, also the same `ballot`). `configuration` is the active configuration. `ignoresDiskId` means that the node votes, although the configuration lists another disk for it. In a converted trace, `unrecorded` lists the changes that a planted bug made to the log without an event',
   },
   'node-stopped': { by: 'node', says: '' },
   role: { by: 'node', says: '' },
@@ -73,13 +73,13 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   choose: {
     by: 'node',
-    says: 'Like `accept`, for values known to be chosen. `peer` is the node that reported them',
+    says: 'Like `accept`, for values known to be chosen. `peer` is the node that reported them. `entries` is present only if a faulty node wrote values of its own',
   },
   append: {
     by: 'node',
     says: 'Entries were appended to the log. `hash` is the hash of the log up to `last`. `entries` is present only on the node that created them',
   },
-  truncate: { by: 'node', says: 'Entries that conflict with the leader’s log were removed' },
+  truncate: { by: 'node', says: 'Entries were removed from the end of the log' },
   commit: {
     by: 'node',
     says: 'The commit index advanced from `from` to `to`. `hash` is the hash of the log up to `to`',

@@ -77,7 +77,9 @@ export function queryEntryLifecycle(
   const candidates = history?.entries.filter(({ value }) => value.term === term) ?? [];
   const entry = candidates.find(({ value }) => value.operation === operation) ?? candidates[0];
   const fate =
-    history && entry ? judgeEntry(entry, history, readLogEvidence(trace, endNs)(entry.storedNs)) : 'unknown';
+    history && entry
+      ? judgeEntry(entry, history, readLogEvidence(trace, endNs)(entry.appendedNs))
+      : 'unknown';
   return {
     index,
     term,

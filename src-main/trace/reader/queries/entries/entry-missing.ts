@@ -46,7 +46,7 @@ export function findMissingLifecycleSteps(
   const { committed } = getVocabulary(trace.protocol);
   const hasSyncs = trace.coverage.syncs !== 'none';
   const missing: MissingLifecycleStep[] = [];
-  if (fate === 'pending' || fate === 'removed') {
+  if (fate === 'pending' || fate === 'removed' || fate === 'not-stored') {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
     const voters = getClusterVoters(nodes);
     const count = countQuorum(voters, readRunQuorums(trace.database).commit, (node) => holders.has(node));

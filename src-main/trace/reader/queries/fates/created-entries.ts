@@ -28,7 +28,7 @@ const searched = new WeakMap<
 /** Selects the {@link Creation} of each entry from `@fromNs` to `@toNs`. */
 export const SELECT_CREATIONS = `SELECT entry.value ->> '$.id' AS operation, (body ->> '$.first') + entry.key AS "index", body ->> '$.term' AS term
   FROM event INDEXED BY event_by_kind, json_each(body, '$.entries') AS entry
-  WHERE kind IN ('append', 'accept', 'revealed', 'inherited') AND at_ns >= @fromNs AND at_ns <= @toNs
+  WHERE kind IN ('append', 'accept', 'choose', 'revealed', 'inherited') AND at_ns >= @fromNs AND at_ns <= @toNs
     AND instr(body, '"entries"') > 0`;
 
 /** Returns the indexes of each operation's entries. It may include entries that were created after the time range. */

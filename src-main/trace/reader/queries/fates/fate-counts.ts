@@ -6,11 +6,9 @@
 import type { LogIndex, OperationId, Term } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
-import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
 import { FATES, type Fate } from '../../../model/fates/write-fate.ts';
 import type { QueryParams, QueryResult } from '../../../model/queries/queries.ts';
-import { findLogRangeAtIndex, type NodeState } from '../../../model/state/state.ts';
-import { readRunOptions } from '../../../run-row.ts';
+import { findLogRangeAtIndex, withoutErasedLog, type NodeState } from '../../../model/state/state.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getClusterStateAt } from '../state-at.ts';
 import { SELECT_CREATIONS } from './created-entries.ts';
@@ -61,9 +59,8 @@ function visitFates(
   skip: number,
   visit: (write: [ClientWrite['outcome'], Fate]) => void,
 ): boolean {
-  const { fillsGaps, dropsTail } = findUnrecordedChanges(readRunOptions(trace.database));
   const hasLogs = trace.coverage.logs !== 'none';
-  const nodes = !hasLogs || fillsGaps || dropsTail ? [] : getClusterStateAt(trace, atNs).nodes;
+  const nodes = hasLogs ? readKnownLogs(trace, atNs) : [];
   const batch = new Map<OperationId, LogIndex[]>();
   const writes = trace.statement(SELECT_WRITES).iterate({ fromNs: 0, toNs: atNs, atNs, skip });
   let batches = 0;
@@ -84,6 +81,15 @@ function visitFates(
   }
   judgeBatch(trace, batch, atNs).forEach(visit);
   return false;
+}
+
+/** Returns no node if the state lacks some changes of the logs, which is possible in a converted trace. */
+function readKnownLogs(trace: QueryableTrace, atNs: Nanoseconds): NodeState[] {
+  const sql = `SELECT 1 FROM event INDEXED BY event_by_kind
+    WHERE kind = 'node-started' AND body ->> '$.unrecorded' IS NOT NULL LIMIT 1`;
+  if (trace.statement(sql).get() !== undefined) return [];
+  const { nodes, faults } = getClusterStateAt(trace, atNs);
+  return nodes.map((node) => withoutErasedLog(node, faults));
 }
 
 function judgeBatch(

@@ -1,5 +1,5 @@
 /**
- * Reads what has happened at some log indexes. The `entry` table shows when each node stored something there, so only
+ * Reads what has happened at some log indexes. The `entry` table shows when each node appended something there, so only
  * the node's events from then until it applied that index are read, however long the trace is.
  */
 import { getBallotProposer } from '../../../../consensus/paxos/ballots.ts';
@@ -9,15 +9,14 @@ import type { Carrier } from '../../../model/fates/entry-copies.ts';
 import type { IndexHistory } from '../../../model/fates/index-history.ts';
 import { IndexTracker } from '../../../model/fates/index-tracker.ts';
 import { SortedIndexes } from '../../../model/fates/sorted-indexes.ts';
-import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
+import { expandUnrecordedChange } from '../../../model/fates/unrecorded-events.ts';
 import { getVocabulary, hasBallots } from '../../../model/protocols/protocols.ts';
-import { createInitialClusterState, reduceClusterState } from '../../../model/state/reducer.ts';
-import { readRunOptions } from '../../../run-row.ts';
+import { getVoters } from '../../../model/quorums.ts';
+import { readRunQuorums } from '../../../run-row.ts';
 import { formatEntryData } from '../../../wording/format-write.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { compareEvents, EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../rows.ts';
+import { compareEvents, EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
 import { readEvent } from '../events/event-rows.ts';
-import { getBallotQuorums } from '../paxos/ballot-quorums.ts';
 import { SLOTS_AT_ONCE_MAX } from '../paxos/acceptances.ts';
 import { readInitialNodes } from '../state-at.ts';
 
@@ -38,55 +37,30 @@ export function readIndexHistories(
   if (all.length === 0) return new Map();
   const rare = readRareEvents(trace, all, atNs);
   const starts = rare.filter((event) => event.kind === 'node-started');
-  const nodes = new Set([...readInitialNodes(trace), ...starts.map(({ source }) => source)]);
-  const unrecorded = findUnrecordedChanges(readRunOptions(trace.database));
-  const roles = Object.values(unrecorded).includes(true)
-    ? readEventsOfKinds(trace.database, new Set(['term', 'role']), 0, atNs + 1)
-    : [];
-  const arrivals = new Map([...nodes].map((node) => [node, readArrivals(trace, node, all, atNs)]));
-  const firstNs = [...arrivals.values()].flat().reduce((ns, one) => Math.min(ns, one.atNs), atNs);
-  const stored = [...arrivals].flatMap(([node, own]) => {
+  const initial = readInitialNodes(trace);
+  const unrecorded = starts
+    .flatMap((start) => start.unrecorded?.map((change) => expandUnrecordedChange(start, change)) ?? [])
+    .filter((event) => event.atNs <= atNs);
+  const written = [...new Set([...initial, ...starts.map(({ source }) => source)])].flatMap((node) => {
     const loaded = starts
       .filter(({ source }) => source === node)
-      .flatMap((start): Arrival[] => [
-        { first: start.applied + 1, last: start.lastIndex, atNs: start.atNs },
-        // A node that fills gaps can commit an index without ever storing anything there.
-        ...(unrecorded.fillsGaps
-          ? [
-              {
-                first: start.applied + 1,
-                last: Infinity,
-                atNs: findCommitBelow(trace, start, all[0] ?? 0, firstNs),
-              },
-            ]
-          : []),
-      ]);
-    return readNodeEvents(trace, node, selectArrivals([...loaded, ...own], wanted), atNs);
+      .map((start): Arrival => ({ first: start.applied + 1, last: start.lastIndex, atNs: start.atNs }));
+    const filled = unrecorded.filter(({ source, kind }) => source === node && kind === 'choose');
+    const arrivals = [...loaded, ...filled, ...readArrivals(trace, node, all, atNs)];
+    return readNodeEvents(trace, node, selectArrivals(arrivals, wanted), atNs);
   });
   const tracker = new IndexTracker(all, {
-    acceptQuorum: hasBallots(trace.protocol) ? readAcceptQuorum(trace, starts) : Infinity,
-    ...unrecorded,
+    voters: getVoters(
+      starts.find(({ configuration }) => configuration?.voters.length)?.configuration,
+      initial,
+    ),
+    commitRule: readRunQuorums(trace.database).commit,
+    hasBallots: hasBallots(trace.protocol),
+    recordsSyncs: trace.coverage.syncs === 'full',
     findCarriers: (event) => findCarriers(trace, event),
     formatLabel: (data) => formatEntryData(data, 'label'),
   });
-  return tracker.follow([...rare, ...roles, ...stored].sort(compareEvents));
-}
-
-/** Returns the last time up to `toNs` at which the process of `start` had not yet committed the index. */
-function findCommitBelow(
-  trace: QueryableTrace,
-  start: TraceEvent,
-  index: LogIndex,
-  toNs: Nanoseconds,
-): Nanoseconds {
-  const atNs = trace
-    .statement(
-      `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'commit' AND at_ns >= ? AND at_ns <= ?
-        AND source = ? AND incarnation = ? AND body ->> '$.to' < ? ORDER BY at_ns DESC LIMIT 1`,
-    )
-    .pluck()
-    .get(start.atNs, toNs, start.source, start.incarnation, index) as Nanoseconds | undefined;
-  return atNs ?? start.atNs;
+  return tracker.follow([...rare, ...unrecorded, ...written].sort(compareEvents));
 }
 
 function readRareEvents(
@@ -97,8 +71,13 @@ function readRareEvents(
   const rows = trace
     .statement(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind IN ('node-started', 'truncate', 'snapshot', 'compact', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
+      WHERE kind IN ('node-started', 'process-exited', 'fault-started', 'role', 'configuration', 'truncate', 'snapshot',
+        'compact', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
         WHEN 'node-started' THEN 1
+        WHEN 'process-exited' THEN 1
+        WHEN 'fault-started' THEN body ->> '$.type' = 'wiped-disk'
+        WHEN 'role' THEN 'leader' IN (body ->> '$.from', body ->> '$.to')
+        WHEN 'configuration' THEN body ->> '$.stage' <> 'committed'
         WHEN 'compact' THEN 1
         WHEN 'snapshot' THEN body ->> '$.stage' IN ('saved', 'installed')
         ELSE body ->> '$.first' <= ? AND body ->> '$.last' >= ? END`,
@@ -177,11 +156,6 @@ function readNodeEvents(
     }
   }
   return events;
-}
-
-function readAcceptQuorum(trace: QueryableTrace, starts: readonly TraceEvent[]): number {
-  const state = starts.reduce(reduceClusterState, createInitialClusterState(readInitialNodes(trace)));
-  return getBallotQuorums(trace, state).accept;
 }
 
 function findCarriers(trace: QueryableTrace, event: EventOf<'append' | 'accept' | 'choose'>): Carrier[] {
