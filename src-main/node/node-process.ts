@@ -33,6 +33,7 @@ import { TcpNetwork, type InboundHandler } from './transport/tcp-network.ts';
 import type { TcpPackedMessage } from './transport/wire.ts';
 import { crossZones } from './transport/zone-latency.ts';
 import type { MessageEnvelope } from './host/ports.ts';
+import { getHostDefects } from './host-defects.ts';
 
 /** Runs one node with a real clock, disk and network. */
 export class NodeProcess {
@@ -86,7 +87,7 @@ export class NodeProcess {
     const mayBeEmpty = incarnation === 1 || start.emptyDisk === true;
     this.#points = new ArmedCrashPoints(id, CRASH_POINT_MATCHERS[protocol]);
     const failpoints = this.#points;
-    const anyDisk = bug === 'wiped-node-rejoins';
+    const { acceptsAnyDisk: anyDisk, forgetsSessions, storesApart } = getHostDefects(bug);
     const disk = { folder, storageId: start.storageId, protocol, node: id, mayBeEmpty, anyDisk };
     const witness = start.witness === undefined || anyDisk ? undefined : { witness: start.witness };
     this.#log = new LogStore({ ...disk, ...witness, failpoints, faults: this.#diskFaults });
@@ -96,8 +97,8 @@ export class NodeProcess {
     );
     this.#machine = new KeyValueStateMachine({
       folder,
-      sessions: options.clientSessions && bug !== 'retry-applies-twice',
-      storesApart: bug === 'applied-not-atomic',
+      sessions: options.clientSessions && !forgetsSessions,
+      storesApart,
       log: this.#log,
       failpoints,
     });

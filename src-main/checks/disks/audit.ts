@@ -15,7 +15,7 @@ import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { ChosenLog } from './chosen-log.ts';
 import { CommittedLog } from './committed-log.ts';
-import { usedClientSessions, readProtocol, readRunOptions, readRunQuorums } from '../../trace/run-row.ts';
+import { usedClientSessions, readProtocol, readRunQuorums } from '../../trace/run-row.ts';
 import { hasBallots, getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { readDisk, type AuditedDisk } from './disk.ts';
 import type { DiskAuditResult } from './audit-messages.ts';
@@ -56,7 +56,7 @@ export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): Dis
     const forcedAt = readForcedChanges(trace).map(({ atNs }) => atNs);
     const { current, removed } = groupByCluster(trace, read, forcedAt);
     const compareDisks = (disks: readonly AuditedDisk[], beforeNs?: Nanoseconds): DiskComparison =>
-      isWhole ? compare(trace, disks, entry, beforeNs) : compareWithEachOther(disks, entry);
+      isWhole ? compareWithLog(trace, disks, entry, beforeNs) : compareWithEachOther(disks, entry);
     const compared = compareDisks(current);
     const flaws = new Map(compared.flaws);
     for (const [atNs, disks] of removed)
@@ -138,19 +138,42 @@ function mayHold(disk: AuditedDisk, write: AcknowledgedWrite, compared: DiskComp
 }
 
 /**
- * Compares the disks with the committed entries in a single pass, because the entries of a long run do not
- * fit in memory.
- *
- * @param place The protocol's word for a log position, such as "entry" or "slot".
+ * Nodes that all applied a retried operation again do not differ, and the check `exactly-once` reports them. So if no
+ * node ever recorded that it skipped a retry, the disks may also match a replay without client sessions.
  */
-function compare(
+function compareWithLog(
   trace: SqliteDatabase,
   disks: readonly AuditedDisk[],
   place: string,
   beforeNs?: Nanoseconds,
 ): DiskComparison {
+  const hasSessions = usedClientSessions(trace);
+  const compared = compare(trace, disks, new KeyValueStore(hasSessions), place, beforeNs);
+  if (!hasSessions || compared.flaws.size === 0 || hasSkippedRetries(trace)) return compared;
+  const repeated = compare(trace, disks, new KeyValueStore(false), place, beforeNs);
+  return repeated.flaws.size <= compared.flaws.size ? repeated : compared;
+}
+
+function hasSkippedRetries(trace: SqliteDatabase): boolean {
+  const sql = "SELECT 1 FROM event WHERE kind = 'apply' AND json_array_length(body, '$.skipped') > 0 LIMIT 1";
+  return trace.prepare(sql).get() !== undefined;
+}
+
+/**
+ * Compares the disks with the committed entries in a single pass, because the entries of a long run do not
+ * fit in memory.
+ *
+ * @param store An empty state, to which the entries are applied.
+ * @param place The protocol's word for a log position, such as "entry" or "slot".
+ */
+function compare(
+  trace: SqliteDatabase,
+  disks: readonly AuditedDisk[],
+  store: KeyValueStore,
+  place: string,
+  beforeNs?: Nanoseconds,
+): DiskComparison {
   const log = hasBallots(readProtocol(trace)) ? new ChosenLog(trace) : new CommittedLog(trace, beforeNs);
-  const store = new KeyValueStore(skippedRetries(trace));
   const flaws = new Map<NodeId, string>();
   const strays = new Set(disks.filter(({ compacted }) => compacted > log.lastIndex).map(({ node }) => node));
   const misplaced = new Set<OperationId>();
@@ -174,12 +197,6 @@ function compare(
   }
   for (; !write.done; write = writes.next()) misplaced.add(write.value.id);
   return { flaws, strays, misplaced };
-}
-
-/** True if the nodes' state machines skipped retried operations. Applying one twice does not make the nodes differ. */
-function skippedRetries(trace: SqliteDatabase): boolean {
-  const { bug } = readRunOptions(trace) as { bug?: unknown };
-  return usedClientSessions(trace) && bug !== 'retry-applies-twice';
 }
 
 /** Compares the disks with each other. Nodes with the same applied index must have the same state. */

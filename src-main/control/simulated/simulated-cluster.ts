@@ -15,6 +15,7 @@ import {
 } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import { assertCrashPointReachable } from '../../node/faults/validate-crash-point.ts';
+import { getHostDefects } from '../../node/host-defects.ts';
 import type { AuditedDisk } from '../../checks/disks/disk.ts';
 import type {
   CallResult,
@@ -109,7 +110,7 @@ export class SimulatedCluster implements ControllableCluster {
       this.#simulation = this.groups;
     }
     this.protocol = plan.protocol;
-    this.#book.refusesWipedDisk = plan.bug !== 'wiped-node-rejoins';
+    this.#book.refusesWipedDisk = !getHostDefects(plan.bug).acceptsAnyDisk;
     const { timeline } = this.#simulation;
     this.clock = {
       nowMs: () => timeline.nowNs / MS,

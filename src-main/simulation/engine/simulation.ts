@@ -9,6 +9,7 @@ import {
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { MessageEnvelope } from '../../node/host/ports.ts';
+import { getHostDefects } from '../../node/host-defects.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import { createMissingNodeError } from '../../trace/model/commands/node-preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
@@ -99,7 +100,7 @@ export class Simulation {
       links: this.links,
       environment,
       options: () => this.#options,
-      sessions: options.clientSessions && bug !== 'retry-applies-twice',
+      sessions: options.clientSessions && !getHostDefects(bug).forgetsSessions,
       protocol: schedule.protocol,
       bug: getPlantedBugByName(this.protocol, bug),
       isNode: (id) => this.nodes.has(id),

@@ -4,6 +4,7 @@ import type { RaftOptions } from '../../consensus/raft/options.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { QUIESCENCE_BUGS } from '../../node/groups/planted-bugs.ts';
 import { deriveProcessSeed } from '../../node/stream-seed.ts';
+import { getHostDefects } from '../../node/host-defects.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import { createOperatorEvent } from '../../trace/model/commands/rejected-error.ts';
 import { findWorstBacklog } from '../../trace/model/load/find-backlog.ts';
@@ -142,7 +143,7 @@ export class MultiGroupSimulation {
       protocol,
       node,
       options: () => options,
-      sessions: options.clientSessions && bug !== 'retry-applies-twice',
+      sessions: options.clientSessions && !getHostDefects(bug).forgetsSessions,
       bug: getPlantedBugByName(getProtocol(protocol), bug),
       findGroup: (key) => findGroupOfKey(placements, key),
     };

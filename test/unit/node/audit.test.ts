@@ -56,7 +56,6 @@ function trace(
   events: readonly Event[],
   acknowledged: readonly (readonly [string, number | null])[],
   protocol = 'raft',
-  bug?: string,
 ): string {
   const file = path.join(folder, 'run.qlab');
   const database = new Database(file);
@@ -68,7 +67,7 @@ function trace(
     CREATE TABLE operation (id TEXT, outcome TEXT, call TEXT, log_index INTEGER);`);
   insertCoverage(database, FULL_COVERAGE);
   const run = database.prepare('INSERT INTO run VALUES (?, ?, ?)');
-  run.run(protocol, JSON.stringify({ clientSessions: true, bug }), JSON.stringify(['n1', 'n2', 'n3']));
+  run.run(protocol, JSON.stringify({ clientSessions: true }), JSON.stringify(['n1', 'n2', 'n3']));
   const insert = database.prepare("INSERT INTO event VALUES ('n1', 1, ?, ?, ?, ?, 0, NULL)");
   events.forEach(({ kind, body }, at) => insert.run(at, at, kind, JSON.stringify({ kind, ...body })));
   const operation = database.prepare("INSERT INTO operation VALUES (?, 'ok', 'put', ?)");
@@ -283,10 +282,18 @@ describe('an acknowledged write', () => {
 
 it('does not blame nodes that all applied a retry twice for having different states', () => {
   const entries = [...history, put(6, 2, 'c2/2', 'a'), put(7, 2, 'c1/2', 'a')];
-  const file = trace([...appends(entries), committed(entries)], told, 'raft', 'retry-applies-twice');
+  const file = trace([...appends(entries), committed(entries)], told);
   const { disks } = auditDiskFolders(file, [
     disk('n1', { entries, sessions: false }),
     disk('n2', { entries }),
   ]);
   expect(disks.map(({ stateFlaw }) => stateFlaw)).toEqual([null, expect.stringContaining('a holds "c2/2"')]);
+});
+
+it('blames nodes that recorded skipping a retry, and applied it anyway', () => {
+  const entries = [...history, put(6, 2, 'c2/2', 'a'), put(7, 2, 'c1/2', 'a')];
+  const applied = { kind: 'apply', body: { from: 1, to: 7, hash: hashUpTo(entries), skipped: [5, 7] } };
+  const file = trace([...appends(entries), committed(entries), applied], told);
+  const { disks } = auditDiskFolders(file, [disk('n1', { entries, sessions: false })]);
+  expect(disks[0]?.stateFlaw).toContain('a holds "c1/2"');
 });
