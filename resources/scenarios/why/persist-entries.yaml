@@ -57,7 +57,9 @@ scenario:
 notes:
   - after: { wait: n2 is down }
     title: n2 replies, and loses power
-    text: n2 acknowledged x=red before the entry reached its disk. n1 counted two copies, committed it and answered the client.
+    text: >-
+      n2 acknowledged x=red before the entry reached its disk. n1 counted two copies, committed it and answered the
+      client. Now that n2 is down, n1 can commit nothing more.
     highlight: [n1, n2]
   - after: { wait: everybody is connected }
     title: n2 restarts without the entry

@@ -56,5 +56,14 @@ inEveryWindow('the questions of Why?', (open) => {
     // Watching the run with the rule has added no third run.
     await goTo(page, 'Home');
     await expect.poll(() => page.getByRole('button', { name: /^Open Why does Paxos/ }).count()).toBe(2);
+
+    // After the related question has been watched, Back still leads to the tables of the first one.
+    await page.goBack();
+    await button('Watch').press('Enter');
+    await tour.getByText('1 of 3').waitFor();
+    await page.goBack();
+    await page.goBack();
+    await tour.getByRole('heading', { name: 'Prepare finds what may already be chosen' }).waitFor();
+    await page.getByRole('region', { name: 'Without Prepare' }).waitFor();
   });
 });
