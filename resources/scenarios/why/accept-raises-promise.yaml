@@ -27,7 +27,6 @@ model:
     lower one cannot replace it. The lab's acceptor stores the last one.
   - A proposer sends its Accept while it is still writing its own copy of the value to disk.
   - A read goes through the log, so it starts a ballot and takes a slot.
-  - The picture does not show whether an Accept has raised a promise. Such a node shows the ballot that it accepted.
 label: Without raising the promise
 
 scenario:

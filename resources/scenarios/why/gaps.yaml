@@ -70,8 +70,8 @@ notes:
   - after: { wait: slot 1 applied everywhere }
     title: n3 skips slot 1
     text: >-
-      The Accept for z=blue said that slot 1 is chosen. n3 did not ask for the value, and marked the empty slot as
-      applied.
+      The Accept for z=blue said that slot 1 is chosen. n3 did not ask for the value, and applied a no-op in its
+      place.
     highlight: [n3.log]
   - after: { end: run }
     title: n3 leads without x=red
