@@ -189,6 +189,10 @@ export interface ForkResponse {
    * True if the fork is now running as a live cluster. False if it was simulated and has already finished.
    */
   live: boolean;
+  /** Sentences that say which actions of the original the fork did not repeat or, if it is live, will not repeat. */
+  notRepeated: string[];
+  /** Says why a simulated fork repeated the recorded actions instead of the remaining steps. */
+  timedBecause?: string;
   /** A sentence that states what was verified to be identical in the original run and the fork. */
   same: string;
   /** One sentence for each part of the original state that could not be restored. */

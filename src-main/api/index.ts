@@ -85,6 +85,8 @@ export { getErrorMessage } from '../runtime/error-message.ts';
 export { addBomIfNeeded, formatCsvRow } from '../text/csv.ts';
 export * from '../trace/wording/describe-leader-loss.ts';
 export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
+export { getOptionsAt } from '../trace/model/actions/options-at.ts';
+export { loadRunActions } from '../trace/model/actions/run-actions.ts';
 export { describeForkedRange } from '../trace/wording/describe-forked-range.ts';
 export { describeCommand } from '../trace/wording/describe-command.ts';
 export type { FileProblem } from '../text/file-problem.ts';

@@ -285,8 +285,8 @@ const methodSchemas = {
     options: clusterOptions.optional(),
     /** The seed for all random choices after the fork point. */
     seed,
-    /** Whether a simulated fork still performs the original's later actions, such as faults. */
-    keepFaults: z.boolean().optional(),
+    /** False to leave out the original's later faults and client actions. */
+    repeats: z.boolean().optional(),
     /** The number of workload clients, if the fork runs on real processes. */
     clients: z.number().int().min(0).max(256).optional(),
     ...recording,

@@ -9,13 +9,17 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
 import type { RecordedCommand } from '../trace/model/commands/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
+import type { Fault } from '../trace/model/faults/fault.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols/protocols.ts';
 import type { ClusterConfig } from './cluster-config.ts';
+import { getOutOfProcessFaultHandler } from './fault-effects.ts';
 import { adminOf, type ClusterMember } from '../systems/member.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
 
 export interface ForkedCluster {
   node(id: NodeId): ClusterMember;
+  /** Starts faults before their nodes are up. */
+  injectAll(faults: readonly Fault[], cause: EventId): Promise<unknown>;
   pause(id: NodeId, cause: EventId): Promise<void>;
   /** Records that a node is down although the supervisor did not stop it. */
   wentDown(id: NodeId, parameters: object): void;
@@ -70,12 +74,12 @@ export function recordForkOrigin(
 }
 
 /**
- * Starts the nodes that were up at the fork point. Nodes that were paused start first, and are paused again
+ * Starts the nodes that were up at the fork point, with its faults. Nodes that were paused start first, and are paused again
  * before the others contact them. The former leader is then asked to start an election.
  */
 export async function startForkedNodes(
   cluster: ForkedCluster,
-  { restoration }: ForkedRunInitialState,
+  { restoration, faults }: ForkedRunInitialState,
   { header: { protocol }, options }: Pick<ClusterConfig, 'header' | 'options'>,
   cause: EventId,
   startOthers: () => Promise<void>,
@@ -83,6 +87,10 @@ export async function startForkedNodes(
   const { nodes, leader } = restoration;
   const of = (status: RestoredNode['status']): NodeId[] =>
     nodes.filter((node) => node.status === status).map(({ id }) => id);
+  await cluster.injectAll(faults, cause);
+  for (const fault of faults)
+    if (fault.type === 'wiped-disk')
+      await getOutOfProcessFaultHandler(fault)?.(cluster.node(fault.node), cause);
   for (const id of of('down')) {
     cluster.record(
       { kind: 'process-exited', node: id, of: 0, reason: 'killed', code: null, signal: null },

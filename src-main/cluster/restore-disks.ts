@@ -8,6 +8,7 @@ import type {
 import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
+import type { Fault } from '../trace/model/faults/fault.ts';
 import type { Zones } from '../trace/model/zones.ts';
 
 /** The starting state of a forked run, whose disks have already been written. */
@@ -16,6 +17,10 @@ export interface ForkedRunInitialState {
   readonly restoration: RestoredClusterState;
   /** The log entries inherited from the original run, to be recorded in the fork's trace. */
   readonly inherited: readonly InheritedEntriesEvent[];
+  /** The active faults of the original run that are injected before any node starts. */
+  readonly faults: readonly Fault[];
+  /** How long the clients of the original run waited for a reply. */
+  readonly operationTimeoutMs: number;
   /** The zones of the original run. */
   readonly zones?: Zones | undefined;
 }
@@ -29,7 +34,7 @@ const RESTORE_MS_MAX = 120_000;
 export async function restoreDisks(
   request: Omit<RestoreRequest, 'kind'>,
   reaper: ChildProcessReaper,
-): Promise<Omit<ForkedRunInitialState, 'from'>> {
+): Promise<Pick<ForkedRunInitialState, 'restoration' | 'inherited'>> {
   const inherited: InheritedEntriesEvent[] = [];
   const { replies, lastWords } = await runChildTask<RestoreResponse, RestoreRequest>(
     'restorer',

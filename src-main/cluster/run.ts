@@ -293,6 +293,7 @@ export class ClusterRun {
   async #startForked(fork: ForkedRunInitialState): Promise<void> {
     const forked: ForkedCluster = {
       node: (id) => this.nodes.get(id),
+      injectAll: (faults, cause) => this.faults.injectAll(faults, cause),
       pause: async (id, cause) => {
         await this.faults.inject({ type: 'pause', node: id }, cause);
       },

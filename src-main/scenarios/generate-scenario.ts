@@ -6,6 +6,7 @@ import type {
   RecordedCommand,
   RequestedMembershipChange,
 } from '../trace/model/commands/commands.ts';
+import { listAcceptedCommands, sortRoleChangesFirst } from '../trace/model/commands/accepted-commands.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import { formatEventId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
@@ -323,16 +324,6 @@ class StepGenerator {
 }
 
 /**
- * Sorts role changes first among events with the same timestamp. In virtual time, a command that waited for a
- * leader has the same timestamp as the election, and the trace, which breaks ties by source name, could list
- * the command first.
- */
-export function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
-  return events.toSorted((a, b) => a.atNs - b.atNs || rank(a) - rank(b));
-}
-
-/**
  * Returns the time from which the cluster can serve writes: when a leader is elected or, in basic Paxos, when
  * every node is a proposer.
  */
@@ -349,23 +340,6 @@ function servingNs(
         ?.atNs ?? Infinity,
   );
   return Math.max(...since);
-}
-
-/** Returns the user's commands, except those that were rejected. */
-export function listAcceptedCommands(events: readonly TraceEvent[]): Operator[] {
-  const asked: Operator[] = [];
-  for (const event of events) {
-    if (event.kind !== 'operator' || event.source !== 'lab') continue;
-    if (event.refused === undefined) {
-      asked.push(event);
-      continue;
-    }
-    // A rejected command is recorded twice: when it is issued and when it is rejected.
-    const text = JSON.stringify(event.command);
-    const at = asked.findLastIndex(({ command }) => JSON.stringify(command) === text);
-    if (at >= 0) asked.splice(at, 1);
-  }
-  return asked;
 }
 
 const RENAMED: Readonly<Record<string, string>> = {

@@ -11,6 +11,7 @@ import { needsAckTimes } from './expectations.ts';
 import { evaluateScenario, type CheckedTraceListener, type ScenarioResult } from './evaluate-scenario.ts';
 import { AwaitableClusterState } from '../control/live-state.ts';
 import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
+import { continueFork, type ForkContinuation } from './forking/continue-fork.ts';
 import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/run-steps.ts';
 import type { StepRunConfig } from './performing/step-run-config.ts';
 import { readRunActivity } from './run-activity.ts';
@@ -23,7 +24,10 @@ export type { ScenarioResult } from './evaluate-scenario.ts';
 export type ClusterPlan = Pick<
   ClusterConfig,
   'header' | 'options' | 'folder' | 'program' | 'bug' | 'fork' | 'limits' | 'windows'
->;
+> & {
+  /** Set together with `fork`. The steps of a scenario follow it. */
+  continuation?: ForkContinuation;
+};
 
 export interface ScenarioRunOptions extends ClusterPlan, Pick<StepRunConfig, 'source'> {
   scenario: Scenario;
@@ -86,8 +90,13 @@ export function toClusterConfig(
   plan: ClusterPlan & { scenario?: Scenario },
   traceFile: string,
 ): ClusterConfig {
-  const { scenario, ...config } = plan;
-  const operationTimeoutMs = getOperationTimeoutMs(plan.options, scenario, getSystem(plan.header.system?.id));
+  const { scenario, continuation: _, ...config } = plan;
+  const patience = scenario?.patience ?? plan.fork?.operationTimeoutMs;
+  const operationTimeoutMs = getOperationTimeoutMs(
+    plan.options,
+    { patience },
+    getSystem(plan.header.system?.id),
+  );
   return { ...config, traceFile, operationTimeoutMs, zones: scenario && resolveZones(scenario.cluster) };
 }
 
@@ -229,13 +238,21 @@ async function record(
   onUp?.(cluster);
   let performed: StepsOutcome | undefined;
   let stepError: unknown;
+  const stepsEnded = new AbortController();
   try {
     if (run.onSnapshot !== undefined) cluster.watch(SNAPSHOTS_PER_SECOND);
     run.onStarted?.(cluster);
-    const { scenario, source, options, header, forMs, onWait } = run;
+    const { scenario, source, options, header, forMs, onWait, continuation } = run;
     const soak = forMs === undefined ? {} : { forMs };
+    if (continuation !== undefined) {
+      const ended = AbortSignal.any([signal, stepsEnded.signal]);
+      await (
+        await continueFork(continuation, cluster, live, ended)
+      ).repeated;
+    }
+    const resumed = continuation && { isAlreadyRunning: true as const };
     performed = await runSteps(
-      { scenario, source, options, seed: header.seed, ...soak, signal, onWait },
+      { scenario, source, options, seed: header.seed, ...soak, ...resumed, signal, onWait },
       cluster,
       live,
     );
@@ -243,6 +260,7 @@ async function record(
   } catch (error) {
     stepError = error;
   }
+  stepsEnded.abort();
   // If recording failed in a run with safety checks, the checks can still use the partial trace, so just
   // report the failure as the reason for stopping. A run without checks is used only for timing measurements,
   // which a partial trace would distort, so in that case an error is thrown below.

@@ -19,6 +19,8 @@ import {
 } from '../trace/model/state/reducer.ts';
 import { AwaitableClusterState, type ObservedClusterState } from '../control/live-state.ts';
 import { formatTimestamp } from '../text/time-format.ts';
+import { ActionRepeater, FORK_ORIGIN } from './forking/action-repeater.ts';
+import type { Repetition } from './forking/repetition.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
 import { ABORT_REASON_REPLACED_BY_FORK, type StepRunConfig } from './performing/step-run-config.ts';
 import { isSoakTest } from './performing/soak.ts';
@@ -71,6 +73,10 @@ export interface SimulatedForkCommand {
   readonly seed?: number;
   /** The text of a scenario that replaces the remaining steps. */
   readonly scenario?: string;
+  /** Recorded actions of the original run, which precede the steps of `scenario`. */
+  readonly repetition?: Repetition;
+  /** The options at the start of the run, which a replay of the fork needs. */
+  readonly startOptions?: object;
   /** The maximum time that the run continues after the fork point. */
   readonly forMs?: number;
 }
@@ -87,7 +93,6 @@ interface ActiveScenario {
   isOver: boolean;
 }
 
-const ORIGIN = 'fork';
 const YIELD_INTERVAL_MS = 50;
 /** How many simulation steps run between reads of the real clock, which are slow compared with a step. */
 const STEPS_PER_CLOCK_READ = 100;
@@ -190,7 +195,7 @@ export class VirtualTimeScenarioRun {
     return { scenario: part.scenario, performed: { ...performed, failure }, reason };
   }
 
-  #begin(scenario: Scenario, forMs: number | undefined): void {
+  #begin(scenario: Scenario, forMs: number | undefined, repetition?: Repetition): void {
     const { seed, signal: given } = this.#plan;
     const before = this.#part;
     const ended = new AbortController();
@@ -212,7 +217,10 @@ export class VirtualTimeScenarioRun {
       before === undefined
         ? runSteps(play, this.cluster, this.#live)
         : // Start the steps asynchronously, so that they see the cluster state only after the events recorded so far have been published.
-          Promise.resolve().then(() => runSteps(play, this.cluster, this.#live));
+          Promise.resolve().then(async () => {
+            if (repetition) await new ActionRepeater(this.cluster, this.#live, signal).perform(repetition);
+            return runSteps(play, this.cluster, this.#live);
+          });
     const part: ActiveScenario = { scenario, ended, signal, performing, isOver: false };
     this.#part = part;
     // A rejection is reported by `perform`, which awaits this promise.
@@ -235,15 +243,22 @@ export class VirtualTimeScenarioRun {
     if (this.#part?.isOver !== false) return;
     this.#isWoken = true;
     this.#forked++;
-    const { options, seed, scenario, forMs } = fork;
+    const { options, seed, scenario, forMs, repetition } = fork;
     const flaw = options === undefined ? undefined : this.cluster.validateOptionChanges(options);
     if (flaw !== undefined) throw new RangeError(`The option ${flaw}.`);
-    this.cluster.recordOperator(fork, ORIGIN);
+    this.cluster.recordOperator(fork, FORK_ORIGIN);
     if (seed !== undefined) this.cluster.reseed(seed);
     if (options !== undefined)
-      this.cluster.setOptions(options, this.cluster.recordOperator({ kind: 'set-options', options }, ORIGIN));
+      this.cluster.setOptions(
+        options,
+        this.cluster.recordOperator({ kind: 'set-options', options }, FORK_ORIGIN),
+      );
     if (scenario !== undefined)
-      this.#begin(replacePlantedBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
+      this.#begin(
+        replacePlantedBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'),
+        forMs,
+        repetition,
+      );
     else if (forMs !== undefined) this.#endAfter(forMs);
   }
 

@@ -125,14 +125,15 @@ function addForkCommand(program: LabCommand): void {
     )
     .option(
       '--scenario <file>',
-      'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
+      'the scenario to run after the fork point, instead of the later actions; for a simulated schedule, a JSON list of actions',
     )
+    .option('--no-repeat', "leave out the original run's later faults and client actions")
     .option('--trace <file>', 'write the new trace to this file instead of the data folder')
     .force(PROTECTED_TRACE)
     .option('--seed <n>', 'a new seed for all random choices after the fork point')
     .option(
       '--for <duration>',
-      'how long to run; on real processes, the exit code is 1 if steps remain (default: 10s, or the length of the scenario or schedule)',
+      'how long to run; on real processes, the exit code is 1 if steps of --scenario remain (default: the rest of the original run, or the length of --scenario)',
     )
     .json()
     .examples('fork run.qlab --at 2s --seed 7', 'fork run.qlab --at 2s --option preVote=true')

@@ -59,6 +59,10 @@ export interface ForkJson extends Partial<Omit<ScenarioResult, 'trace' | 'findin
   readonly forkedFrom: { readonly runId: string; readonly title: string; readonly atNs: number };
   /** The path of the new trace. */
   readonly trace: string;
+  /** Sentences that say which faults and client actions of the original run the fork did not repeat. */
+  readonly notRepeated: readonly string[];
+  /** Why a simulated fork repeated the recorded actions at their times, instead of the remaining steps. */
+  readonly timedBecause?: string;
   /** Sentences that describe state of the original run that was not restored. */
   readonly notRestored: readonly string[];
   /** A sentence that describes what was verified to match the original run. */

@@ -4,7 +4,6 @@
  */
 import path from 'node:path';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
-import { TIMER_OFF_MS } from '../../control/command-deadline.ts';
 import { describePastFailure } from '../../runtime/full-disk.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
@@ -18,18 +17,20 @@ import {
   forkByReplayOrRestore,
   type ReplaySource,
 } from '../../scenarios/forking/fork-by-replay.ts';
+import { describeCommittedEntries, prepareFork } from '../../scenarios/forking/fork-by-restore.ts';
 import {
-  describeCommittedEntries,
-  createWorkloadOnlyScenario,
-  prepareFork,
-  type PreparedFork,
-} from '../../scenarios/forking/fork-by-restore.ts';
-import { ForkRejectedError, type ForkPoint } from '../../scenarios/forking/fork-point.ts';
+  describeUnrepeatedBy,
+  ForkRejectedError,
+  getRemainingMs,
+  type ForkPoint,
+} from '../../scenarios/forking/fork-point.ts';
+import { createEndingScenario } from '../../scenarios/forking/fork-steps.ts';
+import { readForkActions, readForkPoint } from '../../scenarios/forking/read-fork-traces.ts';
 import { convertActionsToScenario } from '../../scenarios/forking/actions-to-scenario.ts';
 import { toOptionChanges } from '../../scenarios/options.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
-import { parseScenario, readScenario, type Scenario } from '../../scenarios/scenario.ts';
+import { parseScenario, readScenario } from '../../scenarios/scenario.ts';
 import { readText, JSON_CHARS_MAX } from '../../scenarios/text-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { withRunFolder } from '../../lab/runs/run-folder.ts';
@@ -60,6 +61,7 @@ interface ForkFlags {
   at: string;
   engine?: string;
   scenario?: string;
+  repeat?: boolean;
   option?: string[];
   trace?: string;
   force?: boolean;
@@ -67,8 +69,6 @@ interface ForkFlags {
   for?: string;
   json?: boolean;
 }
-
-const FOR_MS = 10_000;
 
 export async function fork(file: string, flags: ForkFlags): Promise<number> {
   const atNs = durationNs('--at', flags.at);
@@ -79,14 +79,19 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
   try {
     await assertTraceReplaceable(flags, [file, flags.scenario]);
     const report = await withTraceFile(file, async (traceFile) => {
-      const moment = await momentOf(traceFile, atNs, reaper);
+      const moment = await readForkPoint(traceFile, atNs, reaper);
       warnOfMissingEvents(moment.info);
       const replay = engineOf(flags.engine, moment);
       const asked = { flags, forNs, seed, options, reaper };
       return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
     });
     if (flags.json) printJson<'fork'>(report);
-    else print([...(await describeOpening(report, reaper)), describe(report)].join('\n\n'));
+    else {
+      const { notRepeated, timedBecause = [] } = report;
+      const caveats = [notRepeated, timedBecause].flat();
+      const first = caveats.length === 0 ? [] : [wrapSentences(caveats)];
+      print([...first, ...(await describeOpening(report, reaper)), describe(report)].join('\n\n'));
+    }
     return report.ok ? 0 : 1;
   } catch (error) {
     if (error instanceof ForkRejectedError || error instanceof RequestRejectedError)
@@ -103,16 +108,6 @@ interface Asked {
   readonly seed: number | undefined;
   readonly options: OptionOverrides | undefined;
   readonly reaper: ChildProcessReaper;
-}
-
-/** Opens the original trace and reads the run at the time of the fork. */
-async function momentOf(traceFile: string, atNs: number, reaper: ChildProcessReaper): Promise<ForkPoint> {
-  const reader = await TraceReaderProcess.open(traceFile, reaper, { foreign: true });
-  try {
-    return { traceFile, info: await reader.query('info', {}), atNs };
-  } finally {
-    await reader.close();
-  }
 }
 
 /**
@@ -153,6 +148,7 @@ async function inSimulation(
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
     ...(options === undefined ? {} : { options: options as AnyProtocolOptionChanges }),
+    ...(flags.repeat === false && { actions: [] }),
     ...(actions === undefined ? {} : { actions }),
     ...(seed === undefined ? {} : { seed }),
     ...(forNs === undefined ? {} : { forNs }),
@@ -160,13 +156,14 @@ async function inSimulation(
   const forked = await inPlace(flags, (place) =>
     runInterruptibly((signal) => forkSimulation(moment, schedule, continuation, place, reaper, signal)),
   );
-  const { header, file, finding, sameEvents, events, endedNs } = forked;
+  const { header, file, finding, sameEvents, events, endedNs, notRepeated } = forked;
   return {
     ok: finding === null,
     engine: 'simulation',
     runId: header.runId,
     forkedFrom: originOf(moment),
     trace: file,
+    notRepeated,
     notRestored: [],
     same: describeReplayedEvents(sameEvents),
     sameEvents,
@@ -188,15 +185,18 @@ async function ofScenario(
     ...(seed === undefined ? {} : { seed }),
     ...(flags.scenario === undefined ? {} : { scenario: readScenario(flags.scenario).text }),
     ...(forNs === undefined ? {} : { forMs: forNs / 1e6 }),
+    repeats: flags.repeat !== false,
   };
   const forked = await inPlace(flags, (place) =>
     runInterruptibly((signal) => forkSimulatedScenario(moment, replay, continuation, place, reaper, signal)),
   );
-  const { result, sameEvents, file } = forked;
+  const { result, sameEvents, file, notRepeated, timedBecause } = forked;
   return {
     ...result,
     forkedFrom: originOf(moment),
     trace: file,
+    notRepeated,
+    ...(timedBecause !== undefined && { timedBecause }),
     notRestored: [],
     same: describeReplayedEvents(sameEvents),
     sameEvents,
@@ -241,6 +241,7 @@ async function onProcesses(
       ? undefined
       : { ...readScenario(flags.scenario), file: flags.scenario };
   if (given !== undefined) assertPlatformSupportsScenario(given.scenario, given);
+  const forMs = forNs === undefined ? getRemainingMs(moment) : forNs / 1e6;
   let place: RunOutputLocation | undefined;
   const prepared = await prepareFork(
     moment,
@@ -248,6 +249,8 @@ async function onProcesses(
       ...(options === undefined ? {} : { options }),
       ...(seed === undefined ? {} : { seed }),
       ...(given === undefined ? {} : { scenario: given.text }),
+      repeats: flags.repeat !== false && flags.scenario === undefined,
+      forMs,
     },
     ({ runId }) => {
       place = chooseRunLocation(flags, runId);
@@ -260,7 +263,7 @@ async function onProcesses(
   });
   if (place === undefined) throw new Error('No folder was chosen for the disks of the fork');
   const { folder, traceFile } = place;
-  const { fork: start, header } = prepared;
+  const { fork: start, header, continuation } = prepared;
   const ended = new AbortController();
   const interrupt = (): void => ended.abort();
   const timer =
@@ -271,7 +274,8 @@ async function onProcesses(
   try {
     const scenario =
       actions === undefined
-        ? (given?.scenario ?? defaultScenario(prepared, forNs))
+        ? (given?.scenario ??
+          parseScenario('fork', createEndingScenario(header.title, forMs, continuation.repetition)))
         : convertActionsToScenario(actions, prepared, forNs);
     const result = await runScenario({
       ...prepared,
@@ -295,6 +299,7 @@ async function onProcesses(
       leader: start.restoration.leader,
       committed: start.restoration.committed,
       sameCommitted: same,
+      notRepeated: describeUnrepeatedBy(moment, await readForkActions(traceFile, reaper)),
       notRestored: start.restoration.notRestored,
       same: describeCommittedEntries(prepared, same),
       trace: traceFile,
@@ -308,20 +313,6 @@ async function onProcesses(
     stopListening();
     place.cleanUp(failure);
   }
-}
-
-/** Returns the default scenario: the clients continue their workload and nothing else happens. */
-function defaultScenario({ header, fork, options }: PreparedFork, forNs: number | undefined): Scenario {
-  const { workload, nodes, leader } = fork.restoration;
-  const idle = parseScenario(
-    'fork',
-    createWorkloadOnlyScenario(header.title, workload, forNs === undefined ? FOR_MS : forNs / 1e6),
-  );
-  // Without a majority, or without a node that starts an election, waiting for a leader would only time out.
-  const hasCandidate = leader !== null || options.electionTimeoutMs.min < TIMER_OFF_MS;
-  const awaitLeader =
-    hasCandidate && nodes.filter(({ status }) => status === 'running').length > nodes.length / 2;
-  return { ...idle, cluster: { ...idle.cluster, awaitLeader } };
 }
 
 function originOf({ info, atNs }: ForkPoint): ForkJson['forkedFrom'] {

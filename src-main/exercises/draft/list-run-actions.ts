@@ -1,6 +1,6 @@
 /** Lists what was done to a run's cluster, in terms of the tools that an exercise can offer. */
 import type { NodeId } from '../../consensus/replica.ts';
-import { listAcceptedCommands, sortRoleChangesFirst } from '../../scenarios/generate-scenario.ts';
+import { listAcceptedCommands, sortRoleChangesFirst } from '../../trace/model/commands/accepted-commands.ts';
 import { findMinoritySides, listEndpoints } from '../../scenarios/performing/healthy-nodes.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { shortenMiddle } from '../../text/words.ts';
@@ -51,6 +51,7 @@ const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-a
   'stable-phase',
   'fork',
   'fork-checked',
+  'fork-resumed',
   'hand-over',
   'answer',
   'point',

@@ -1,6 +1,7 @@
 /** Reads the timers and the election settings of a run, from its options or its logs. */
 import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index.ts';
 import { isRecord } from '../../api/index.ts';
+import { getOptionsAt } from '../../trace/model/actions/options-at.ts';
 import { readTimers, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
 import type { DiagnosedRun, LogEvidence } from './log-evidence.ts';
@@ -23,12 +24,12 @@ export async function loadOptionsAt(
   atNs: Nanoseconds,
 ): Promise<object> {
   const { events } = await loadSharedEvents(ask, run, { kinds: ['operator'], sources: ['lab'] }, CHANGES_MAX);
-  const earlier = events.filter(({ event }) => event.atNs <= Math.round(atNs));
-  return earlier.reduce((all: object, { event }) => {
-    const changes =
-      event.kind === 'operator' && !event.refused && 'options' in event.command && event.command.options;
-    return isRecord(changes) ? { ...all, ...changes } : all;
-  }, run.info.options);
+  const commands = events.flatMap(({ event }) =>
+    event.kind === 'operator' && !event.refused && isRecord(event.command)
+      ? { atNs: event.atNs, command: event.command }
+      : [],
+  );
+  return getOptionsAt(run.info, commands, Math.round(atNs));
 }
 
 /** Returns the values that the members last logged before a time, the most common first. */

@@ -119,7 +119,13 @@ function findLeaderlessStart(
   // Logs and the trace of a library may begin while there is a leader. A run that the lab recorded starts without one.
   if (!isComplete || isProtocolTrace(info.coverage)) return { claim, signs };
   const period = first ? getPeriodEndedBy(first) : { fromNs: 0, toNs: null };
-  return { claim: { ...claim, fromNs: Math.min(period.fromNs, fromNs), toNs: period.toNs }, signs };
+  // The time in which the lab starts the nodes of a fork is not the cluster's.
+  const startNs = info.fork?.isRestored ? info.fork.startNs : 0;
+  if ((period.toNs ?? Infinity) <= startNs) return undefined;
+  return {
+    claim: { ...claim, fromNs: Math.max(Math.min(period.fromNs, fromNs), startNs), toNs: period.toNs },
+    signs,
+  };
 }
 
 /** Once the signs cease, the members may have a leader that their logs do not name. */

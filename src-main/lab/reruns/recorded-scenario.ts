@@ -10,15 +10,14 @@ import {
 } from '../../scenarios/generate-scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { System } from '../../systems/system.ts';
-import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import { formatEventId } from '../../trace/model/events.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import { getStartOptions } from '../../trace/model/actions/options-at.ts';
+import { loadEventsOfKinds } from '../../trace/model/queries/load-events.ts';
 import { getHistoryBoundary } from '../../trace/model/given-logs-start.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatDuration } from '../../text/time-format.ts';
 import { findScenarioObstacle, getScenarioOfRanges } from '../../trace/wording/scenario-obstacle.ts';
 import { shortenIdleTimes } from './shorten-idle-times.ts';
-
-const EVENTS_AT_ONCE = 5_000;
 
 interface OtherImplementation {
   readonly protocol: ProtocolId;
@@ -48,7 +47,7 @@ export async function createShortScenario(ask: TraceQueryFunction, title?: strin
   // Whether a bug shows can depend on any delay.
   if (findings > 0 || run.bug !== undefined) return generateScenarioFromRun(run);
   // Whether a node needs a snapshot depends on the number of writes before it.
-  const snapshots = await loadScenarioEvents(ask, ['snapshot']);
+  const snapshots = await loadEventsOfKinds(ask, ['snapshot']);
   const installed = snapshots.findLast((event) => event.kind === 'snapshot' && event.stage === 'installed');
   const short = shortenIdleTimes({ events: run.events, durationNs }, run.timeoutMs, installed?.atNs ?? 0);
   if (short.durationNs === durationNs) return generateScenarioFromRun(run);
@@ -76,7 +75,8 @@ export async function readRecordedRun(
   const system = instead?.system ?? readSystem(info.system?.id);
   const { bug } = info.options as { readonly bug?: string };
   const profile = readProfile(info.profile, by ?? (isProtocolId(info.protocol) ? info.protocol : undefined));
-  const known = by === undefined ? info.options : splitOptionsByProtocolSupport(info.options, by).known;
+  const recorded = getStartOptions(info);
+  const known = by === undefined ? recorded : splitOptionsByProtocolSupport(recorded, by).known;
   const options = Object.fromEntries(
     Object.entries(known).filter(([name]) => system.settableOptions?.includes(name) !== false),
   );
@@ -111,23 +111,6 @@ export function toScenarioFileName(title: string | undefined): string {
 }
 
 /** Loads the events from which a scenario is generated. */
-export async function loadScenarioEvents(
-  ask: TraceQueryFunction,
-  kinds: readonly EventKind[] = REQUIRED_EVENT_KINDS,
-): Promise<TraceEvent[]> {
-  const found = new Map<string, TraceEvent>();
-  for (let fromNs = 0; ;) {
-    const { events } = await ask('events', {
-      fromNs,
-      toNs: Number.MAX_SAFE_INTEGER,
-      limit: EVENTS_AT_ONCE,
-      filter: { kinds: [...kinds] },
-    });
-    const before = found.size;
-    for (const { event } of events) found.set(formatEventId(event), event);
-    const last = events.at(-1)?.event.atNs;
-    if (events.length < EVENTS_AT_ONCE || last === undefined || found.size === before) break;
-    fromNs = last;
-  }
-  return [...found.values()];
+export function loadScenarioEvents(ask: TraceQueryFunction): Promise<TraceEvent[]> {
+  return loadEventsOfKinds(ask, REQUIRED_EVENT_KINDS);
 }

@@ -17,6 +17,7 @@ import type { ForkSourceRun } from '../../trace/model/queries/queries.ts';
 import type { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { BookmarkChange } from '../../trace/model/queries/rows.ts';
 import { AwaitableClusterState } from '../../control/live-state.ts';
+import { continueFork, type ForkContinuation } from '../../scenarios/forking/continue-fork.ts';
 import { leavesClusterRunning } from '../../scenarios/language/step.ts';
 import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
 import { CommandExecutor } from '../../control/command-executor.ts';
@@ -150,7 +151,17 @@ export class LiveRun {
     run.#adjustWatch();
     cluster.stopsAtFinding = plan.stopAtFinding === true;
     if (plan.scenario) run.#perform(plan, plan.scenario, events);
+    if (plan.continuation) await run.#continueFork(plan.continuation);
     return run;
+  }
+
+  /** Resolves at the fork point. The later actions of the original then follow while the user watches. */
+  async #continueFork(continuation: ForkContinuation): Promise<void> {
+    const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
+    const { repeated } = await this.#watched(() =>
+      continueFork(continuation, this.#cluster, this.#live, signal),
+    );
+    void this.#watched(() => repeated);
   }
 
   #perform({ source, options, header }: LiveRunPlan, scenario: Scenario, events: LiveRunEvents): void {

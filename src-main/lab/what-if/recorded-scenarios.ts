@@ -11,6 +11,7 @@ import { durationSchema } from '../../scenarios/language/durations.ts';
 import { omitDefaultOptions } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { scenarioSchema } from '../../scenarios/scenario.ts';
+import { getStartOptions } from '../../trace/model/actions/options-at.ts';
 import { loadScenarioEvents } from '../reruns/recorded-scenario.ts';
 import {
   IDLE_FAULTS_ASSUMPTION,
@@ -56,7 +57,7 @@ export async function listRecordedScenarios(
   const range = { fromNs: only ? getStartNs(only) : 0, toNs: next ? getStartNs(next) : Infinity };
   try {
     const protocol = parseProtocolId(info.protocol);
-    const { bug, options: recorded } = readRecordedOptions(info.options);
+    const { bug, options: recorded } = readRecordedOptions(getStartOptions(info));
     const options = omitDefaultOptions(recorded, readProfile(info.profile, protocol).options);
     const timeoutNs = suitsAnyTimeout ? Infinity : recorded.electionTimeoutMs.max * 1e6;
     const excerpt = excerptRun({ events, faults, outages, durationNs: info.durationNs }, range, timeoutNs);

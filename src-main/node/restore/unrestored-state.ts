@@ -5,12 +5,12 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { countHeldMessages } from '../../trace/model/state/held-messages.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
-import type { ClusterState, NodeState } from '../../trace/model/state/state.ts';
+import { isNodeDown, type ClusterState, type NodeState } from '../../trace/model/state/state.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
 import type { ReconstructedNode } from './reconstructed-node.ts';
 
-/** The faults that a fork preserves: nodes that were down stay down, and paused nodes stay paused. */
-const RESTORED_FAULTS: ReadonlySet<string> = new Set(['kill', 'stop', 'crash', 'pause']);
+/** Faults that count bytes, syncs or unsynced data. A fork injects them again, but cannot restore the count. */
+const COUNTING_FAULTS: ReadonlySet<string> = new Set(['full-disk', 'lying-disk']);
 
 export function describeUnrestoredState(
   trace: TraceConnection,
@@ -126,11 +126,15 @@ function commitIndexes(
   ];
 }
 
-function faults({ faults: acting }: ClusterState): string[] {
-  const others = acting.filter(({ type }) => !RESTORED_FAULTS.has(type));
-  if (others.length === 0) return [];
-  const what = others.map(({ type, targets }) => `${type} on ${targets.join(', ')}`);
-  return [`Active faults are not restored: ${what.join('; ')}. Inject them again if you need them.`];
+function faults({ faults: acting, nodes }: ClusterState): string[] {
+  const counting = acting.filter(
+    ({ type, targets, parameters }) =>
+      (COUNTING_FAULTS.has(type) || 'nth' in parameters) &&
+      nodes.some((node) => node.id === targets[0] && !isNodeDown(node)),
+  );
+  if (counting.length === 0) return [];
+  const what = counting.map(({ type, targets }) => `${type} on ${targets.join(', ')}`);
+  return [`These faults are injected again, and count only the writes from then on: ${what.join('; ')}.`];
 }
 
 function removed({ nodes }: ClusterState, kept: ReadonlySet<NodeId>): string[] {

@@ -10,7 +10,6 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { PreparedFork } from './fork-by-restore.ts';
 import { ForkRejectedError } from './fork-point.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
-import { toWorkloadField } from '../language/workload.ts';
 
 /**
  * Builds a scenario from the actions of a simulation schedule. Node references that are relative to the
@@ -26,7 +25,7 @@ export function convertActionsToScenario(
   forNs: Nanoseconds = 0,
 ): Scenario {
   const { nodes, title, protocol } = header;
-  const { leader, workload } = fork.restoration;
+  const { leader } = fork.restoration;
   const first = leader === null ? 0 : nodes.indexOf(leader);
   const resolve = (ref: NodeRef): NodeId =>
     ref.startsWith('@') ? (nodes[(first + Number(ref.slice(1))) % nodes.length] ?? ref) : ref;
@@ -44,8 +43,7 @@ export function convertActionsToScenario(
     format: 'quorum-lab/scenario',
     version: 1,
     title,
-    cluster: { nodes: nodes.length, profile: 'workshop', protocol, awaitLeader: false },
-    workload: toWorkloadField(workload),
+    cluster: { nodes: nodes.length, profile: 'workshop', protocol },
     steps: [...steps, { at: durationText(endNs), end: 'run' }],
   };
   return parseScenario('--scenario', JSON.stringify(scenario));

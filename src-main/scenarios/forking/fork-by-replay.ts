@@ -6,7 +6,7 @@ import { parseProtocolId, type ProtocolOptions } from '../../consensus/protocols
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { moveIntoPlace } from '../../runtime/finished-work.ts';
-import { forkSchedule, type ForkChanges } from '../../simulation/fork/fork-schedule.ts';
+import { forkSchedule, getScheduleOptionsAt, type ForkChanges } from '../../simulation/fork/fork-schedule.ts';
 import type { SimulationForkResult } from '../../simulation/fork/fork-request.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
 import { parseStoredSchedule, type StoredSchedule } from '../../simulation/schedule/read.ts';
@@ -22,11 +22,16 @@ import type {
   SelectGroupRequest,
 } from './fork-messages.ts';
 import type { SimulateRequest } from './simulate-from-start.ts';
+import { forkWithLaterActions, type ScenarioForkSettings } from './fork-with-later-actions.ts';
+import { readForkActions } from './read-fork-traces.ts';
+import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
+import { getOptionsAt, getStartOptions } from '../../trace/model/actions/options-at.ts';
 import { createRunHeader } from '../header.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
 import { readStoredScenario, type Scenario } from '../scenario.ts';
 import type { SimulatedForkCommand } from '../virtual-run.ts';
 import {
+  describeUnrepeatedBy,
   ForkRejectedError,
   getDefaultForkTitle,
   pastEndError,
@@ -35,6 +40,13 @@ import {
 } from './fork-point.ts';
 
 const SIMULATION_MS_MAX = 300_000;
+
+interface SimulatedFork {
+  readonly header: RunHeader;
+  readonly file: string;
+  /** Sentences that say which actions of the original the fork did not repeat. */
+  readonly notRepeated: string[];
+}
 
 /** The input from which a simulated run is replayed. */
 export type ReplaySource =
@@ -87,7 +99,7 @@ export async function forkByReplayOrRestore<T>(
   } catch (error) {
     if (!(error instanceof ReplayMismatchError)) throw error;
     return restore(
-      `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes. The remaining steps and faults of the original run are skipped.`,
+      `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes.`,
     );
   }
 }
@@ -104,18 +116,18 @@ export async function forkSimulation(
   place: (header: RunHeader) => string,
   reaper: ChildProcessReaper,
   signal?: AbortSignal,
-): Promise<SimulationForkResult & { header: RunHeader; file: string }> {
+): Promise<SimulationForkResult & SimulatedFork> {
   const { traceFile, info, atNs } = forkPoint;
   if (atNs >= info.durationNs) throw pastEndError(forkPoint);
   const from = { runId: info.runId, title: info.title, atNs };
   const forked = rejectOnRangeError(() => forkSchedule(schedule, from, continuation));
-  const { options, voters, seed } = forked;
+  const { voters, seed } = forked;
   const header: RunHeader = {
     ...createRunHeader({
       title: getDefaultForkTitle(forkPoint),
       protocol: forked.protocol,
       profile: 'simulation',
-      options,
+      options: getScheduleOptionsAt(forked, atNs + 1),
       nodes: voters.length,
       seed,
     }),
@@ -127,12 +139,10 @@ export async function forkSimulation(
     reaper,
     signal,
   );
-  if (answer.kind === 'forked') return { ...answer.result, header, file };
-  throw new Error(answer.kind === 'refused' ? answer.error : NO_RESULT);
+  if (answer.kind !== 'forked') throw new Error(answer.kind === 'refused' ? answer.error : NO_RESULT);
+  const notRepeated = describeUnrepeatedBy(forkPoint, await readForkActions(file, reaper));
+  return { ...answer.result, header, file, notRepeated };
 }
-
-/** The changes to apply when a simulated scenario is forked. Omitted fields keep their original values. */
-type SimulatedForkSettings = Omit<SimulatedForkCommand, 'kind' | 'from'>;
 
 /**
  * Forks a simulated scenario by replaying it up to the fork point, as {@link forkSimulation} does for a
@@ -141,41 +151,47 @@ type SimulatedForkSettings = Omit<SimulatedForkCommand, 'kind' | 'from'>;
 export async function forkSimulatedScenario(
   forkPoint: ForkPoint,
   { scenario, forMs }: Extract<ReplaySource, { kind: 'scenario' }>,
-  continuation: SimulatedForkSettings,
+  settings: ScenarioForkSettings,
   place: (header: RunHeader) => string,
   reaper: ChildProcessReaper,
   signal?: AbortSignal,
-): Promise<ForkScenarioResult & { header: RunHeader; file: string }> {
-  const { traceFile, info, atNs } = forkPoint;
+): Promise<ForkScenarioResult & SimulatedFork & { timedBecause?: string }> {
+  const { traceFile, info, atNs, actions } = forkPoint;
   if (atNs >= info.durationNs) throw pastEndError(forkPoint);
+  const before = getOptionsAt(info, actions.commands, atNs) as ProtocolOptions;
   const header: RunHeader = {
     ...createRunHeader({
       title: getDefaultForkTitle(forkPoint),
       protocol: parseProtocolId(info.protocol),
       profile: info.profile,
-      options: info.options as ProtocolOptions,
+      options: mergeOptionChanges(before, settings.options ?? {}),
       nodes: scenario.cluster.nodes,
       seed: info.seed,
     }),
     scenario: info.scenario,
   };
   const file = place(header);
-  const fork: SimulatedForkCommand = {
-    kind: 'fork',
-    from: { runId: info.runId, title: info.title, atNs },
-    ...continuation,
-  };
+  const from = { runId: info.runId, title: info.title, atNs };
   const replayed = forMs === undefined ? {} : { forMs };
-  const answer = await requestFromForker(
-    { kind: 'fork-scenario', traceFile, fork, ...replayed, header, file },
-    reaper,
-    signal,
-  );
-  if (answer.kind === 'scenario-forked') {
-    const { result, sameEvents } = answer.result;
-    return { sameEvents, result: { ...result, trace: { ...result.trace, file } }, header, file };
-  }
-  throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
+  const forked = await forkWithLaterActions(forkPoint, scenario, settings, async (changes) => {
+    const fork: SimulatedForkCommand = {
+      kind: 'fork',
+      from,
+      ...changes,
+      startOptions: getStartOptions(info),
+    };
+    const answer = await requestFromForker(
+      { kind: 'fork-scenario', traceFile, fork, ...replayed, header, file },
+      reaper,
+      signal,
+    );
+    if (answer.kind !== 'scenario-forked')
+      throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
+    return { ...answer.result, performed: await readForkActions(file, reaper) };
+  });
+  const { result, performed, ...rest } = forked;
+  const notRepeated = describeUnrepeatedBy(forkPoint, performed);
+  return { ...rest, result: { ...result, trace: { ...result.trace, file } }, header, file, notRepeated };
 }
 
 /**

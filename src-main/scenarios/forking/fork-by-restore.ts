@@ -6,13 +6,16 @@ import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { restoreDisks, type ForkedRunInitialState } from '../../cluster/restore-disks.ts';
 import { isProtocolId, getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { listPlantedBugs, type PlantedBug } from '../../node/planted-bugs.ts';
+import type { RestoredClusterState } from '../../node/restore/restore-messages.ts';
+import type { ScenarioStep } from '../language/step.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
 import { getNamedSystem } from '../../trace/model/coverage/run-system.ts';
 import { describeForkedRange } from '../../trace/wording/describe-forked-range.ts';
 import { capitalize } from '../../text/words.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
-import type { WorkloadRequest } from '../../trace/model/commands/workload.ts';
+import { getOptionsAt, getStartOptions } from '../../trace/model/actions/options-at.ts';
+import { describeMissingActions } from '../../trace/wording/describe-unrepeated.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { readRecordedOptions, createRunHeader } from '../header.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../options.ts';
@@ -26,19 +29,11 @@ import {
   type ForkPoint,
 } from './fork-point.ts';
 import { readReplaySource } from './fork-by-replay.ts';
-import { toWorkloadField } from '../language/workload.ts';
-
-/** Returns the text of a scenario that runs only the client workload for `forMs`. */
-export function createWorkloadOnlyScenario(title: string, workload: WorkloadRequest, forMs: number): string {
-  return JSON.stringify({
-    format: 'quorum-lab/scenario',
-    version: 1,
-    title: title.slice(0, 120),
-    cluster: { nodes: 1, profile: 'workshop' },
-    workload: toWorkloadField(workload),
-    steps: [{ after: `${forMs}ms`, end: 'run' }],
-  });
-}
+import { getOperationTimeoutMs } from '../run-scenario.ts';
+import type { ForkContinuation } from './continue-fork.ts';
+import { readOriginalScenario } from './fork-steps.ts';
+import { planKeptFaults } from './plan-kept-faults.ts';
+import { planExpiries, planRepetition } from './plan-repetition.ts';
 
 /**
  * Returns the planted bug of a run that was simulated from a schedule. Such a run stores the bug in its
@@ -60,6 +55,9 @@ export interface PreparedFork {
   readonly header: RunHeader;
   readonly options: ProtocolOptions;
   readonly fork: ForkedRunInitialState;
+  readonly continuation: ForkContinuation;
+  /** Says which later actions of the original no fork can repeat. */
+  readonly notRepeatable: readonly string[];
   readonly bug?: PlantedBug;
 }
 
@@ -70,6 +68,12 @@ interface ProcessForkSettings {
   readonly seed?: number;
   /** The text of the scenario to run in the fork. */
   readonly scenario?: string;
+  /** False to leave out the later faults and commands of the original. */
+  readonly repeats?: boolean;
+  /** Leaves out the actions that follow this long after the fork point. */
+  readonly forMs?: number | undefined;
+  /** Replaces the number of clients at the fork point. */
+  readonly clients?: number | undefined;
 }
 
 /**
@@ -78,11 +82,11 @@ interface ProcessForkSettings {
  */
 export async function prepareFork(
   forkPoint: ForkPoint,
-  continuation: ProcessForkSettings,
+  settings: ProcessForkSettings,
   place: (header: RunHeader) => string,
   reaper: ChildProcessReaper,
 ): Promise<PreparedFork> {
-  const { traceFile, info, atNs } = forkPoint;
+  const { traceFile, info, atNs, actions } = forkPoint;
   const system = getNamedSystem(info);
   if (system !== undefined) {
     const reason = SYSTEMS.find(({ id }) => id === system.id)?.abilities.fork;
@@ -91,14 +95,16 @@ export async function prepareFork(
     );
   }
   if (atNs > info.durationNs) throw pastEndError(forkPoint);
-  const { bug = scheduledBug(info), options: recorded } = readRecordedOptions(info.options);
+  const { bug = scheduledBug(info), options: recorded } = readRecordedOptions(
+    getOptionsAt(info, actions.commands, atNs),
+  );
   const { protocol } = info;
   if (!isProtocolId(protocol))
     throw new ForkRejectedError(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);
   const rules = getProtocol(protocol).options;
   const voters = info.nodes.length;
   const before = rejectOnRangeError(() => rules.resolve(recorded));
-  const options = applyOptionOverrides(before, continuation.options);
+  const options = applyOptionOverrides(before, settings.options);
   const flaw =
     findOptionsProblem(protocol, options, voters)?.text ?? rules.validateDiskReuse?.(before, options, voters);
   if (flaw !== undefined) throw new ForkRejectedError(`Cannot fork with these options: ${flaw}.`);
@@ -109,8 +115,8 @@ export async function prepareFork(
     profile: info.profile,
     options,
     nodes: info.nodes.length,
-    seed: continuation.seed ?? info.seed,
-    ...(continuation.scenario === undefined ? {} : { scenario: continuation.scenario }),
+    seed: settings.seed ?? info.seed,
+    ...(settings.scenario === undefined ? {} : { scenario: settings.scenario }),
     ...(planted === undefined ? {} : { bug: planted }),
   };
   const header = createRunHeader(plan);
@@ -120,13 +126,24 @@ export async function prepareFork(
     const restored = await restoreDisks({ traceFile, atNs, folder }, reaper);
     const notRestored = [...describeForkedRange(info), ...restored.restoration.notRestored];
     const restoration = { ...restored.restoration, notRestored };
+    const scenario = readOriginalScenario(info);
+    const { faults, ...continued } = planContinuation(
+      forkPoint,
+      restoration,
+      scenario?.steps ?? [],
+      settings,
+    );
+    const startOptions = rules.resolve(readRecordedOptions(getStartOptions(info)).options);
     return {
+      ...continued,
       header: { ...header, nodes: restored.restoration.nodes.map(({ id }) => id) },
       options,
       fork: {
         from: { runId: info.runId, title: info.title, atNs },
         ...restored,
         restoration,
+        faults,
+        operationTimeoutMs: getOperationTimeoutMs(startOptions, scenario),
         zones: info.zones,
       },
       ...(planted === undefined ? {} : { bug: planted }),
@@ -135,6 +152,28 @@ export async function prepareFork(
     tryRemoveFolder(folder);
     throw error;
   }
+}
+
+function planContinuation(
+  { info, atNs, actions, wasServing }: ForkPoint,
+  restoration: RestoredClusterState,
+  steps: readonly ScenarioStep[],
+  { repeats = true, forMs = Infinity, clients = restoration.workload.clients }: ProcessForkSettings,
+): Pick<PreparedFork, 'continuation' | 'notRepeatable'> & Pick<ForkedRunInitialState, 'faults'> {
+  const { repetition, impossible } = planRepetition(actions, atNs, steps);
+  const { beforeStart, afterStart } = planKeptFaults(repetition.active, actions, atNs, restoration);
+  const workload = clients > 0 ? [{ kind: 'workload', ...restoration.workload, clients } as const] : [];
+  const later = repeats ? repetition.actions.filter(({ afterMs }) => afterMs <= forMs) : [];
+  return {
+    faults: beforeStart,
+    continuation: {
+      wasServing,
+      opening: [...afterStart, ...workload],
+      expiries: planExpiries(actions, atNs),
+      repetition: { ...repetition, actions: later },
+    },
+    notRepeatable: repeats ? describeMissingActions('cannot', impossible, getVocabulary(info.protocol)) : [],
+  };
 }
 
 /** Returns a sentence that compares the committed entries of the fork with those of the original run. */

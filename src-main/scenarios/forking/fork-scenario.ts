@@ -10,12 +10,13 @@ import { evaluateSimulatedRun, recordSimulatedScenario } from '../run-simulated.
 import { EndedBeforeForkError, type SimulatedForkCommand } from '../virtual-run.ts';
 import type { ForkScenarioResult, ForkScenarioRequest } from './fork-messages.ts';
 import { planFromHeader } from './plan-from-header.ts';
+import { repetitionSchema } from './repetition.ts';
 
 /** Replays and forks the scenario. Rejects with a user-facing message if that is not possible. */
 export async function forkScenario(request: ForkScenarioRequest): Promise<ForkScenarioResult> {
   const { traceFile, fork, file } = request;
   const { atNs } = fork.from;
-  const plan = planFromHeader(request, traceFile);
+  const plan = planFromHeader(request, traceFile, fork.startOptions);
   const earlier = forksBefore(traceFile, atNs);
   const run = await recordSimulatedScenario({ ...plan, forks: [...earlier, fork] }).catch(
     async (error: unknown) => {
@@ -47,6 +48,8 @@ const forkForm = z.strictObject({
   options: optionsSchema.optional(),
   seed: z.number().optional(),
   scenario: z.string().optional(),
+  repetition: repetitionSchema.optional(),
+  startOptions: z.looseObject({}).optional(),
   forMs: z.number().optional(),
 });
 

@@ -11,12 +11,14 @@ import { replacePlantedBug } from '../with-bug.ts';
  * Returns the settings that simulate the scenario, options and bug of `header`, and write the trace to `file`.
  *
  * @param source The name of the scenario in error messages.
+ * @param startOptions Differs from the options of `header` only for a fork.
  */
 export function planFromHeader(
   { header, file, forMs }: { readonly header: RunHeader; readonly file: string; readonly forMs?: number },
   source: string,
+  startOptions: object = header.options,
 ): SimulatedRunOptions {
-  const { bug: planted, options: recorded } = readRecordedOptions(header.options);
+  const { bug: planted, options: recorded } = readRecordedOptions(startOptions);
   const bug = PLANTED_BUGS.find((known) => known === planted);
   return {
     scenario: replacePlantedBug(readStoredScenario(source, header.scenario ?? ''), bug ?? 'none'),

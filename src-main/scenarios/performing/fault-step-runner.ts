@@ -70,7 +70,7 @@ export class FaultStepRunner {
       this.#zeroExpiryMs = Math.max(this.#zeroExpiryMs, this.#live.clock.nowMs() + (forMs ?? 0));
     }
     for (const fault of injected) {
-      const { fault: id } = await ask(commandOf(fault, forMs));
+      const { fault: id } = await ask(toFaultCommand(fault, forMs));
       if (id === undefined) continue;
       ids.push(id);
       if (forMs !== undefined) this.#expiryMs.set(id, this.#live.clock.nowMs() + forMs);
@@ -305,7 +305,7 @@ function shortenLabel(label: string): string {
  * Converts a fault into a command. A kill, stop or pause without a duration has its own command; all other
  * faults use `inject`.
  */
-function commandOf(fault: Fault, forMs: number | undefined): Command {
+export function toFaultCommand(fault: Fault, forMs: number | undefined): Command {
   const { type } = fault;
   const isPlain = type === 'stop' || type === 'pause' || (type === 'kill' && fault.point === undefined);
   if (isPlain && forMs === undefined) return { kind: type, node: fault.node };

@@ -43,7 +43,9 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   const forkNs = from.atNs + 1;
   const rules = getProtocol(schedule.protocol).options;
   const flaw =
-    options === undefined ? undefined : rules.validateChanges(optionsAt(schedule, from.atNs), options);
+    options === undefined
+      ? undefined
+      : rules.validateChanges(getScheduleOptionsAt(schedule, from.atNs), options);
   if (flaw !== undefined) throw new RangeError(`The option ${flaw}.`);
   const early = instead?.find(({ atNs }) => atNs <= forkNs);
   if (early !== undefined)
@@ -51,7 +53,11 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
       `The action "${early.kind === 'fault' ? early.fault.type : early.kind}" at ${formatTimestamp(early.atNs, 3)} must come after the fork point at ${formatTimestamp(from.atNs, 3)}.`,
     );
   const before = schedule.actions.filter(({ atNs }) => atNs <= from.atNs);
-  const after = instead ?? schedule.actions.filter(({ atNs }) => atNs > from.atNs);
+  // A later fork of the original, with its options, is not part of this fork.
+  const forksNs = schedule.actions.flatMap(({ kind, atNs }) => (kind === 'fork' ? atNs : []));
+  const isOfFork = ({ kind, atNs }: ScheduleAction): boolean =>
+    (kind === 'fork' || kind === 'options') && forksNs.includes(atNs);
+  const after = instead ?? schedule.actions.filter((action) => action.atNs > from.atNs && !isOfFork(action));
   const isOther = options !== undefined || instead !== undefined || seed !== undefined;
   const { stable } = schedule;
   const isStable = stable !== null && stable.atNs <= from.atNs;
@@ -90,7 +96,7 @@ function endWait(action: ScheduleAction, endNs: Nanoseconds): ScheduleAction {
 }
 
 /** Returns the options that were in effect at the given time. */
-function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolOptions {
+export function getScheduleOptionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolOptions {
   return actions.reduce(
     (now, action) =>
       action.kind === 'options' && action.atNs <= atNs ? mergeOptionChanges(now, action.options) : now,

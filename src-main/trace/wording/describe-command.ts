@@ -250,6 +250,8 @@ function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): 
         'note',
         `that the clients sent ${text(fields['sent'])} of the ${text(fields['due'])} operations that were due`,
       ];
+    case 'fork-resumed':
+      return ['resume', 'the run from the fork point'];
     case 'zero-fault':
       return ['skip', 'a fault of size zero'];
     case 'measure':

@@ -14,9 +14,9 @@ const fork = useForkStore();
     <span class="text-t2">Number of clients</span>
     <input v-model.number="draft.clients" class="field mono w-20" type="number" min="0" max="256" />
   </label>
-  <label v-if="draft.simulated" class="flex min-h-7 cursor-pointer items-center gap-2">
-    <input v-model="draft.keepFaults" type="checkbox" class="accent-(--accent)" />
-    Also perform the remaining faults and actions
+  <label class="flex min-h-7 cursor-pointer items-center gap-2">
+    <input v-model="draft.repeats" type="checkbox" class="accent-(--accent)" />
+    Repeat the later faults and client actions
   </label>
   <label class="flex min-h-7 cursor-pointer items-center gap-2">
     <input v-model="draft.newSeed" type="checkbox" class="accent-(--accent)" />

@@ -24,6 +24,7 @@ const restored = computed(() => {
     lines.push(`${it.down.join(', ')} ${it.down.length === 1 ? 'stays' : 'stay'} down.`);
   if (it.paused.length > 0)
     lines.push(`${it.paused.join(', ')} ${it.paused.length === 1 ? 'is' : 'are'} paused.`);
+  if (it.faults.length > 0) lines.push(`The active faults: ${it.faults.join('; ')}.`);
   return lines;
 });
 const lost = computed(() =>
@@ -33,7 +34,6 @@ const lost = computed(() =>
         ...describeForkedRange(run.info ?? {}),
         `Messages in flight, running timers, and ${run.words.isLed ? 'the leader’s record of follower progress' : 'ballots in progress'}.`,
         'Pending client operations. No client waits for their responses.',
-        'Link, clock and disk faults. Inject them again if you need them.',
       ],
 );
 </script>
@@ -88,7 +88,13 @@ const lost = computed(() =>
     class="top-[14vh] max-h-[80vh] w-[min(36rem,92vw)] overflow-y-auto"
     @close="fork.close()"
   >
-    <template #description>{{ fork.answer?.same }}</template>
+    <template #description>
+      <b v-if="fork.answer?.notRepeated.length" class="mb-2 block font-semibold text-fault">
+        {{ fork.answer.notRepeated.join(' ') }}
+      </b>
+      {{ fork.answer?.same }}
+    </template>
+    <p v-if="fork.answer?.timedBecause" class="mb-3">{{ fork.answer.timedBecause }}</p>
     <p v-if="fork.answer?.replayMismatch" class="mb-3">{{ fork.answer.replayMismatch }}</p>
     <section v-if="fork.answer && fork.answer.notRestored.length > 0" class="mb-3">
       <h3 class="mb-1 text-t2">Could not be restored</h3>

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { ForkResponse, ForkRequest } from '../../../src-main/api/index.ts';
-import { isNodeDown } from '../../../src-main/api/index.ts';
+import { getOptionsAt, isNodeDown, loadRunActions } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
@@ -9,6 +9,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
+import { listActiveFaultsAndOutages } from '../../../src-main/explain/wording/faults.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import {
   createSettingsDraft,
@@ -31,9 +32,12 @@ export interface ForkDraft {
   readonly leader: { readonly id: string; readonly term: number } | null;
   readonly down: readonly string[];
   readonly paused: readonly string[];
+  /** The titles of the active faults, except those that keep a node down or paused. */
+  readonly faults: readonly string[];
   settings: SettingsDraft;
   clients: number;
-  keepFaults: boolean;
+  /** False to leave out the original's later faults and client actions. */
+  repeats: boolean;
   /** True to use a new random seed from the time of the fork onwards. */
   newSeed: boolean;
 }
@@ -56,19 +60,21 @@ export const useForkStore = defineStore('fork', () => {
   const busy = ref(false);
   const error = ref<string | null>(null);
 
-  function begin(): void {
-    const { info } = run;
-    if (!run.runId || !info) return;
+  async function begin(): Promise<void> {
+    const { info, runId } = run;
+    if (!runId || !info) return;
     // Read the cluster state before pausing playback. The live state is available immediately, whereas after
     // pausing it would have to be queried from the trace.
     const { nodes, state } = cluster;
     const atNs = Math.round(cursor.atNs);
     cursor.pause();
     const running = nodes.filter(({ status }) => status === 'running');
+    const { commands } = await loadRunActions(run.query);
+    if (run.runId !== runId) return;
     answer.value = null;
     error.value = null;
     draft.value = {
-      runId: run.runId,
+      runId,
       title: run.summary?.title ?? info.title,
       atNs,
       simulated:
@@ -79,13 +85,16 @@ export const useForkStore = defineStore('fork', () => {
       leader: running.find(({ role }) => role === 'leader') ?? null,
       down: nodes.filter(isNodeDown).map(({ id }) => id),
       paused: nodes.filter(({ status }) => status === 'paused').map(({ id }) => id),
+      faults: listActiveFaultsAndOutages(nodes, state?.faults ?? []).flatMap(({ key, text }) =>
+        nodes.some(({ id }) => id === key) ? [] : text,
+      ),
       settings: createSettingsDraft({
         protocol: info.protocol,
         profile: info.profile,
-        options: info.options,
+        options: getOptionsAt(info, commands, atNs),
       }),
       clients: state?.clients ?? 0,
-      keepFaults: true,
+      repeats: true,
       newSeed: false,
     };
   }
@@ -110,7 +119,7 @@ export const useForkStore = defineStore('fork', () => {
       });
       draft.value = null;
       answer.value = forked;
-      announcer.announce(`${forked.replayMismatch ?? ''} ${forked.same}`.trim());
+      announcer.announce([forked.notRepeated, forked.replayMismatch ?? [], forked.same].flat().join(' '));
       await place.go({
         runId: forked.runId,
         view: forked.live ? 'cluster' : 'timeline',
@@ -140,11 +149,12 @@ function validateClients({ clients }: ForkDraft): string | null {
 }
 
 function toForkRequest(draft: ForkDraft): ForkRequest {
-  const { runId, atNs, simulated, clients, keepFaults, newSeed } = draft;
+  const { runId, atNs, simulated, clients, repeats, newSeed } = draft;
   return {
     runId,
     atNs,
     ...(newSeed ? { seed: Math.floor(Math.random() * 1_000_000) } : {}),
-    ...(simulated ? { keepFaults } : { clients }),
+    repeats,
+    ...(simulated ? {} : { clients }),
   };
 }

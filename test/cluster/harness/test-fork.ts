@@ -7,6 +7,7 @@ import { findLeader, AwaitableClusterState } from '../../../src-main/control/liv
 import type { RestoredClusterState } from '../../../src-main/node/restore/restore-messages.ts';
 import { prepareFork } from '../../../src-main/scenarios/forking/fork-by-restore.ts';
 import type { ForkPoint } from '../../../src-main/scenarios/forking/fork-point.ts';
+import { readForkPoint } from '../../../src-main/scenarios/forking/read-fork-traces.ts';
 import type { NodeState } from '../../../src-main/trace/model/state/state.ts';
 
 export const reaper = new ChildProcessReaper();
@@ -23,11 +24,8 @@ export async function withReader<T>(
   }
 }
 
-export const forkPointAt = async (file: string, atNs: number): Promise<ForkPoint> => ({
-  traceFile: file,
-  info: await withReader(file, (reader) => reader.query('info', {})),
-  atNs,
-});
+export const forkPointAt = (file: string, atNs: number): Promise<ForkPoint> =>
+  readForkPoint(file, atNs, reaper);
 
 interface Forked {
   cluster: Cluster;

@@ -11,7 +11,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ForkResponse } from '../../../src-main/api/contract.ts';
 import { createAppBackend } from '../../../src-main/lab/lab.ts';
-import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-by-restore.ts';
+import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-steps.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-by-restore.ts';
+import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-steps.ts';
 import { generateScenarioFromRun } from '../../../src-main/scenarios/generate-scenario.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';

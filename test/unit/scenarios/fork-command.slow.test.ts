@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-by-restore.ts';
+import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/forking/fork-steps.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';

@@ -66,6 +66,8 @@ export type RunAnnotation =
    * the original run.
    */
   | { kind: 'fork-checked'; index: LogIndex; hash: ChainHash; same: NodeId[] }
+  /** A fork on real processes has reached the state of its fork point. It is compared from here on. */
+  | { kind: 'fork-resumed' }
   /** The setup of an exercise is complete, and the student now controls the cluster. */
   | { kind: 'hand-over'; exercise: string; played?: string; drawn?: number; oneAtATime?: true }
   /**
@@ -101,6 +103,8 @@ export interface ForkPoint {
 /** The settings of a forked run. A fork that runs on real processes also records the nodes' initial state. */
 interface ForkDetails {
   readonly options?: object;
+  readonly startOptions?: object;
+  readonly repetition?: object;
   readonly seed?: number;
   readonly scenario?: string;
   readonly forMs?: number;

@@ -8,7 +8,7 @@ import { BACKLOG_TRENDS, type Backlog } from '../load/backlog.ts';
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
-  | { readonly kind: 'wait' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'wait' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' | 'fork-resumed' }
   | { readonly kind: 'campaign' | 'transfer'; readonly node: unknown }
   | { readonly kind: 'end'; readonly pauseNs: number }
   | { readonly kind: 'measure'; readonly edge: 'start' | 'stop' }
@@ -59,6 +59,7 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
     case 'end-fault':
     case 'zero-fault':
     case 'logs-built':
+    case 'fork-resumed':
       return { kind: fields['kind'] };
     case 'campaign':
     case 'transfer':

@@ -28,11 +28,12 @@ export class CommandHistory {
     'stop',
     'pause',
     'logs-built',
+    'fork-resumed',
     'end',
     'backlog',
   ];
 
-  /** The end of the history that builds given logs, or 0. */
+  /** The end of the history that builds given logs, the fork point of a fork on real processes, or 0. */
   beginNs: Nanoseconds = 0;
   /** When each fault began, including those of size zero. */
   faultsNs: Nanoseconds[] = [];
@@ -92,6 +93,7 @@ export class CommandHistory {
         if (this.firstWorkloadNs === Infinity) this.leaderChoices.push({ atNs, node: command.node });
         return;
       case 'logs-built':
+      case 'fork-resumed':
         [this.beginNs, this.faultsNs, this.leaderChoices] = [atNs, [], []];
         return;
       case 'end':

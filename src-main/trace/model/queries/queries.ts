@@ -122,6 +122,8 @@ export interface TraceInfo extends MissingEventsFlag {
   sleeps?: MachineSleep[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
   forkedFrom: ForkSourceRun | null;
+  /** Present if the run is a fork. */
+  fork?: ForkStart;
   /** Present if the run is a simulated scenario, which can be replayed. */
   simulated?: SimulatedScenarioSettings;
   /** Present if the run's nodes are in zones. */
@@ -134,6 +136,15 @@ export interface TraceInfo extends MissingEventsFlag {
 export interface MachineSleep {
   atNs: Nanoseconds;
   forNs: Nanoseconds;
+}
+
+export interface ForkStart {
+  /** The fork point in this run's own time. On real processes, it follows the start of the nodes. */
+  startNs: Nanoseconds;
+  /** Set on real processes. The time before `startNs` is then no part of the original run. */
+  isRestored?: true;
+  /** The options with which a simulated fork replayed its original. `options` has those from the fork point on. */
+  startOptions?: object;
 }
 
 export interface ForkSourceRun {

@@ -1,10 +1,11 @@
 /** Implements the queries about a run as a whole. */
+import { isRecord } from '../../../text/records.ts';
 import { hasOutdatedElections } from '../../coverage-rows.ts';
 import { readGroupTally } from '../read-groups.ts';
 import { parseForkPoint } from '../../model/commands/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
-import type { ForkSourceRun, MachineSleep, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
+import type { MachineSleep, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
 import type { FindingRow } from '../../model/queries/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
@@ -84,7 +85,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     ...(hasOutdatedElections(trace.database) && { hasOutdatedElections: true as const }),
     forgotten: listDiscardedRanges(trace),
     ...(sleeps.length > 0 && { sleeps }),
-    forkedFrom: forkedFrom(trace),
+    ...readFork(trace, row.scenario),
     ...readStartSettings(trace),
     ...(groups && { groups }),
   };
@@ -142,21 +143,32 @@ export function readStartSettings(trace: QueryableTrace): Pick<TraceInfo, 'simul
   };
 }
 
-/**
- * Returns the run from which this run was forked, and the time of the fork. For a fork of a fork, it returns
- * the direct parent.
- */
-function forkedFrom(trace: QueryableTrace): ForkSourceRun | null {
-  const row = trace
+/** Reads where the run was forked. For a fork of a fork, it returns the direct parent. */
+function readFork(trace: QueryableTrace, scenario: string | null): Pick<TraceInfo, 'forkedFrom' | 'fork'> {
+  const rows = trace
     .statement(
-      `SELECT body -> '$.command.from' FROM event INDEXED BY event_by_kind
+      `SELECT at_ns AS atNs, body ->> '$.command.kind' AS kind, body -> '$.command.from' AS origin,
+        body -> '$.command.startOptions' AS startOptions, json_type(body, '$.command.nodes') AS nodes
+      FROM event INDEXED BY event_by_kind
       WHERE kind = 'operator' AND source = 'lab' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body)
-        AND body ->> '$.command.kind' = 'fork'
-      ORDER BY at_ns DESC LIMIT 1`,
+        AND body ->> '$.command.kind' IN ('fork', 'fork-checked', 'fork-resumed')
+      ORDER BY at_ns DESC LIMIT 3`,
     )
-    .pluck()
-    .get() as string | null | undefined;
-  return parseForkPoint(JSON.parse(row ?? 'null')) ?? null;
+    .all() as (Record<'kind' | 'origin' | 'startOptions' | 'nodes', string | null> & { atNs: number })[];
+  const row = rows.find(({ kind }) => kind === 'fork');
+  const forkedFrom = parseForkPoint(JSON.parse(row?.origin ?? 'null'));
+  if (row === undefined || forkedFrom === undefined) return { forkedFrom: null };
+  // Only a fork on real processes records its nodes. A simulated one shares the time of its original.
+  if (row.nodes !== null)
+    return { forkedFrom, fork: { startNs: rows[0]?.atNs ?? row.atNs, isRestored: true } };
+  // A schedule is stored in place of the scenario, and has its own options.
+  const ofSchedule = trace
+    .statement("SELECT iif(json_valid(:scenario), :scenario -> '$.options', NULL)")
+    .pluck();
+  const startOptions: unknown = JSON.parse(
+    row.startOptions ?? (ofSchedule.get({ scenario }) as string | null) ?? 'null',
+  );
+  return { forkedFrom, fork: { startNs: forkedFrom.atNs, ...(isRecord(startOptions) && { startOptions }) } };
 }
 
 /**
