@@ -22,15 +22,19 @@ export interface MeasuredTime {
 
 type Format = (value: number) => string;
 
-const OPENINGS: Readonly<Record<WindowOpening, string>> = {
+/** Only a comparison measures from a fork point. */
+type DescribedTime = Omit<MeasuredTime, 'opening'> & { readonly opening: WindowOpening | 'fork' };
+
+const OPENINGS: Readonly<Record<DescribedTime['opening'], string>> = {
   run: 'the start of the run',
   fault: 'the first fault',
   step: '"measure: start"',
   kept: 'the oldest kept event',
+  fork: 'the fork point',
 };
 
 /** Returns a phrase such as `4.50 s from the first fault, 225 writes, 2 unanswered`. Several times give ranges. */
-export function formatMeasuredTime(...times: readonly MeasuredTime[]): string {
+export function formatMeasuredTime(...times: readonly DescribedTime[]): string {
   const formatRange = (
     field: Exclude<keyof MeasuredTime, 'opening'>,
     formatLow: Format,

@@ -58,9 +58,9 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   forks: {
     files: `src-main/scenarios/forking src-main/simulation/fork src-main/node/restore src-main/lab/reruns
-      src-renderer/features/fork`,
+      src-main/trace/model/actions src-renderer/features/fork`,
     tests: `cluster/scenarios/fork cluster/scenarios/fork-mismatch cluster/scenarios/paxos-fork
-      cluster/scenarios/forced-cluster e2e/fork e2e/run-again`,
+      cluster/scenarios/fork-repeats cluster/scenarios/forced-cluster e2e/fork e2e/run-again`,
   },
   'given logs': {
     files: `src-main/scenarios/given-logs src-renderer/features/given-logs

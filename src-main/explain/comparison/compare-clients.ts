@@ -102,8 +102,9 @@ export function compareClients(runA: CheckedRun, runB: CheckedRun): ClientCompar
 }
 
 function toClientResult(run: CheckedRun): ClientResult {
-  const { info, elections, clients, writes } = run;
-  const showsElections = info.coverage.roles === 'full' && !info.isMissingEvents;
+  const { info, elections, clients, writes, forkNs } = run;
+  // After a fork point, the time without a first leader is an outage, and a leader needs no new election.
+  const showsElections = info.coverage.roles === 'full' && !info.isMissingEvents && forkNs === undefined;
   return {
     violation: findClientViolation(run),
     hadNoLeader:
@@ -114,8 +115,15 @@ function toClientResult(run: CheckedRun): ClientResult {
   };
 }
 
-function findClientViolation({ verdict, findings, writes }: CheckedRun): ClientResult['violation'] {
-  const violated = listFindings(verdict, findings).map(({ rule }) => rule);
+function findClientViolation({
+  verdict,
+  findings,
+  writes,
+  forkNs = 0,
+}: CheckedRun): ClientResult['violation'] {
+  const violated = listFindings(verdict, findings)
+    .filter(({ atNs }) => atNs >= forkNs)
+    .map(({ rule }) => rule);
   const lostWrites = verdict && countLostWrites(verdict.rules);
   // The rule is also violated if only some nodes lack a write, which the others still hold.
   const isHeld =

@@ -196,7 +196,8 @@ export function listComparisonNotes(a: ComparedRunResults, b: ComparedRunResults
     ...(ranges.length > 0 ? [`These results cover only ${formatList(ranges)}.`] : []),
     ...(setup.length > 0 ? [`Setting up the leader took ${formatList(setup)}, which is not counted.`] : []),
     ...runs.map(
-      ({ name, clients }) => `Measured in ${name}: ${formatMeasuredTime(toMeasuredTime(clients))}.`,
+      ({ name, clients, forkNs }) =>
+        `Measured in ${name}: ${formatMeasuredTime({ ...toMeasuredTime(clients), ...(forkNs !== undefined && { opening: 'fork' }) })}.`,
     ),
     'Single runs also differ by chance.',
   ];

@@ -12,12 +12,14 @@ import type {
   FaultRow,
   FindingRow,
   LeaderlessPeriodRow,
+  Nanoseconds,
   OutageRow,
   RunMetrics,
   TraceClientMeasures,
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { loadRunActions, type RunActions } from '../../trace/model/actions/run-actions.ts';
 import type { OperationMeasures } from '../../trace/model/load/client-meter.ts';
 import { cutToWindow, isOfSetup, omitSetup } from '../../trace/model/load/measured-window.ts';
 import { addInterval, type TimeInterval } from '../../trace/model/time-intervals.ts';
@@ -28,6 +30,10 @@ import { findSetupTimes } from './find-setup.ts';
 /** The rows and numbers of a run. Its outages and elections leave out `setup`, and its outages lie in the measured time. */
 export interface ComparedRunResults {
   readonly info: TraceInfo;
+  /** Set if the results begin at a fork point. What happened before it is then left out. */
+  readonly forkNs?: Nanoseconds | undefined;
+  /** The commands and faults of the whole run. */
+  readonly actions: RunActions;
   /** The times in which the run made a chosen node the leader. */
   readonly setup: readonly TimeInterval[];
   readonly elections: readonly ElectionRow[];
@@ -46,39 +52,90 @@ export interface ComparedRunResults {
   readonly snapshotsInstalled?: number | null;
 }
 
-/** @param known The rows of the run, if they are already loaded. */
-export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows): Promise<ComparedRunResults> {
+type MeasuredRows = Pick<
+  ComparedRunResults,
+  'setup' | 'elections' | 'leaderless' | 'outages' | 'faults' | 'clients'
+>;
+
+/**
+ * @param known The rows of the run, if they are already loaded.
+ * @param forkNs The fork point, if the run is compared with its fork or its original.
+ */
+export async function loadComparedRun(
+  ask: TraceQueryFunction,
+  known?: RunRows,
+  forkNs?: Nanoseconds,
+): Promise<ComparedRunResults> {
   const run = known ?? (await loadRunRows(ask));
-  const { info, periods, stalls, faults } = run;
-  const rows: OutageRow[] = [
-    ...periods.map(({ fromNs, toNs }) => ({ kind: 'leaderless' as const, fromNs, toNs })),
-    ...stalls,
-  ];
-  const clients = await ask('clientMeasures', {});
-  const placements = await findSetupTimes(ask, run, joinOutages(rows, getMeasuredEndNs(info)));
-  const setup = [...clients.window.setup, ...placements].reduce<TimeInterval[]>(addInterval, []);
-  const window = { ...clients.window, setup };
-  const elections = run.elections.filter((row) => row.previousLeader === null || !isOfSetup(row, setup));
-  const [figures, { findings }, totals, snapshotsInstalled] = await Promise.all([
-    ask('figures', {}),
+  const { info } = run;
+  const fromNs = forkNs ?? 0;
+  const [rows, actions, figures, { findings }, totals, snapshotsInstalled] = await Promise.all([
+    forkNs === undefined ? loadWholeRun(ask, run) : loadSinceFork(ask, run, forkNs),
+    loadRunActions(ask),
+    ask('figures', forkNs === undefined ? {} : { fromNs }),
     ask('findings', {}),
     isLeaderlessProtocol(info.protocol) ? ask('totals', {}) : null,
-    countInstalledSnapshots(ask, info),
+    countInstalledSnapshots(ask, info, fromNs),
   ]);
   return {
     info,
-    setup,
-    elections,
-    leaderless: omitSetup(periods, setup),
-    outages: info.forgotten.length > 0 ? omitSetup(rows, setup) : cutToWindow(rows, window),
-    faults,
+    forkNs,
+    actions,
+    ...rows,
     figures,
-    clients,
-    writes: selectWrites(clients, info),
-    findings,
+    writes: selectWrites(rows.clients, info),
+    findings: findings.filter(({ atNs }) => atNs >= fromNs),
     ballots: totals?.ballots,
     snapshotsInstalled,
   };
+}
+
+async function loadWholeRun(ask: TraceQueryFunction, run: RunRows): Promise<MeasuredRows> {
+  const { info, periods, faults } = run;
+  const rows = listOutages(run);
+  const clients = await ask('clientMeasures', {});
+  const placements = await findSetupTimes(ask, run, joinOutages(rows, getMeasuredEndNs(info)));
+  const setup = [...clients.window.setup, ...placements].reduce<TimeInterval[]>(addInterval, []);
+  return {
+    setup,
+    elections: run.elections.filter((row) => row.previousLeader === null || !isOfSetup(row, setup)),
+    leaderless: omitSetup(periods, setup),
+    outages:
+      info.forgotten.length > 0 ? omitSetup(rows, setup) : cutToWindow(rows, { ...clients.window, setup }),
+    faults,
+    clients,
+  };
+}
+
+/** Both runs are measured from the fork point to their last step, whatever their scenarios would measure. */
+async function loadSinceFork(
+  ask: TraceQueryFunction,
+  run: RunRows,
+  fromNs: Nanoseconds,
+): Promise<MeasuredRows> {
+  const { info, periods, elections, faults } = run;
+  const toNs = Math.max(fromNs, getMeasuredEndNs(info));
+  const measures = await ask('clientMeasures', { ranges: [{ fromNs, toNs }] });
+  const window = { ...measures.window, fromNs, toNs, endNs: toNs, setup: [] };
+  // A fork on real processes starts without a leader. If it has none yet, its clients wait as in any other outage.
+  const [first] = elections;
+  const ledNs = first ? first.electedNs + (first.firstCommitMs ?? 0) * 1e6 : null;
+  const isUnled = !isLeaderlessProtocol(info.protocol) && (first?.electedNs ?? Infinity) > fromNs;
+  const unled = isUnled ? [{ kind: 'leaderless' as const, fromNs, toNs: ledNs }] : [];
+  return {
+    setup: [],
+    elections: elections.filter(({ electedNs }) => electedNs > fromNs),
+    leaderless: cutToWindow(periods, window),
+    outages: cutToWindow([...unled, ...listOutages(run)], window),
+    faults: faults
+      .filter((fault) => (fault.toNs ?? Infinity) > fromNs)
+      .map((fault) => ({ ...fault, fromNs: Math.max(fault.fromNs, fromNs) })),
+    clients: { ...measures, window },
+  };
+}
+
+function listOutages({ periods, stalls }: RunRows): OutageRow[] {
+  return [...periods.map(({ fromNs, toNs }) => ({ kind: 'leaderless' as const, fromNs, toNs })), ...stalls];
 }
 
 function selectWrites({ writes }: TraceClientMeasures, info: TraceInfo): OperationMeasures | null {
@@ -88,9 +145,13 @@ function selectWrites({ writes }: TraceClientMeasures, info: TraceInfo): Operati
 }
 
 /** Returns null unless the trace has every event of the lab's own nodes. */
-async function countInstalledSnapshots(ask: TraceQueryFunction, info: TraceInfo): Promise<number | null> {
+async function countInstalledSnapshots(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  fromNs: Nanoseconds,
+): Promise<number | null> {
   const isOwn = info.system === undefined && getImportFormat(info.options) === undefined;
   if (!isOwn || info.gaps > 0 || info.forgotten.length > 0) return null;
-  const { marks } = await ask('marks', { fromNs: 0, toNs: info.durationNs + 1, buckets: 1 });
+  const { marks } = await ask('marks', { fromNs, toNs: Math.max(fromNs, info.durationNs) + 1, buckets: 1 });
   return marks.reduce((sum, { kind, count }) => sum + (kind === 'snapshot-installed' ? count : 0), 0);
 }

@@ -1,5 +1,5 @@
-/** Selects what a comparison shows beside its sentence: the settings that differ, and the results that clients notice. */
-import { formatMilliseconds, getImportFormat, type TraceInfo } from '../../api/index.ts';
+/** Selects what a comparison shows beside its sentence: the results that clients notice. */
+import { formatMilliseconds } from '../../api/index.ts';
 import { WRITES_MIN } from '../slowdowns/compare-writes.ts';
 import { isWaitLikeOutage } from '../wording/client-wait.ts';
 import { NOTABLE_RATIO } from './compare-clients.ts';
@@ -28,8 +28,6 @@ const RESULTS: Readonly<Record<string, string>> = {
 };
 const CLIENT_RESULTS = ['acknowledged', 'longest wait of a client'];
 const SIMILAR_DURATION_RATIO = 1.25;
-/** More changed settings than this are only counted. */
-const SETTINGS_MAX = 4;
 
 /** Returns the main results from the table of metrics. A result that neither run has is left out. */
 export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
@@ -82,42 +80,4 @@ function formatWithUnit(row: MetricRow, side: 'a' | 'b'): string {
 function isNotable({ a, b, certainty }: MetricRow): boolean {
   if (a === null || b === null || a === b || certainty !== undefined) return false;
   return Math.max(a, b) >= NOTABLE_RATIO * Math.min(a, b);
-}
-
-type Settings = Pick<TraceInfo, 'protocol' | 'options' | 'groups' | 'nodes'>;
-
-/** Names the options with which the runs started, if they differ and can be compared. */
-export function describeChangedSettings(a: Settings, b: Settings): string | null {
-  if (a.protocol !== b.protocol || [a, b].some(({ options }) => getImportFormat(options) !== undefined))
-    return null;
-  const [inA, inB] = [listSettings(a), listSettings(b)];
-  // An option that only one trace records is unknown in the other.
-  const changes = [...inA]
-    .filter(([name, value]) => inB.has(name) && inB.get(name) !== value)
-    .map(([name, value]) => `${name} from ${value} to ${inB.get(name)}`);
-  if (changes.length === 0) return null;
-  return changes.length > SETTINGS_MAX
-    ? `The runs differ in ${changes.length} settings.`
-    : `B changes ${changes.join(', and ')}.`;
-}
-
-function listSettings({ options, groups, nodes }: Settings): Map<string, string> {
-  return flatten({
-    'the number of nodes': nodes.length,
-    bug: 'none',
-    ...options,
-    ranges: groups?.count ?? 1,
-    'the range shown': groups?.selected ?? 0,
-  });
-}
-
-/** Returns each option as text, by a name such as `electionTimeoutMs.min`. */
-function flatten(options: object, prefix = ''): Map<string, string> {
-  return new Map(
-    Object.entries(options).flatMap(([name, value]: [string, unknown]): [string, string][] =>
-      typeof value === 'object' && value !== null
-        ? [...flatten(value, `${prefix}${name}.`)]
-        : [[`${prefix}${name}`, String(value ?? 'none')]],
-    ),
-  );
 }

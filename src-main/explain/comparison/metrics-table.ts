@@ -25,7 +25,10 @@ import { formatCount } from '../wording/format.ts';
 import type { ComparedRunResults } from './load-compared-run.ts';
 import { measureOutages, type OutageTime } from './measure-outages.ts';
 
-export interface RunMetricsInput extends Omit<ComparedRunResults, 'writes' | 'findings'> {
+export interface RunMetricsInput
+  extends
+    Omit<ComparedRunResults, 'writes' | 'findings' | 'actions'>,
+    Partial<Pick<ComparedRunResults, 'findings'>> {
   /** Null until the cost metrics have loaded. */
   readonly costs: ConsensusCosts | null;
 }
@@ -86,18 +89,23 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
   return [
     {
-      title: 'Cost',
+      title: `Cost${getScopeOfTotals(a)}`,
       rows: COSTS.map(([name, of, unit]) => row(name, (run) => getCost(run, of), unit, COST_MEASURES[of])),
     },
     {
-      title: 'Run',
+      title: a.forkNs === undefined ? 'Run' : 'Since the fork point',
       rows: [
-        row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
+        row('duration', ({ info, forkNs = 0 }) => (info.durationNs - forkNs) / 1e9, 's', 'duration'),
         row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
         // Raft terms and Paxos ballots are not comparable, so show the row for the highest term only if both
         // runs use terms or both use ballots.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
-        row('faults', ({ info }) => info.faults, 'count', 'faults'),
+        row(
+          'faults',
+          ({ info, faults, forkNs }) => (forkNs === undefined ? info.faults : faults.length),
+          'count',
+          'faults',
+        ),
         timeRow('longest outage', (run) => measureOutages(run).longest),
         timeRow('sum of outages', (run) => measureOutages(run).sum),
         ...(a.setup.length + b.setup.length > 0
@@ -106,7 +114,9 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
         ...(a.snapshotsInstalled || b.snapshotsInstalled
           ? [row('snapshots installed', ({ snapshotsInstalled }) => snapshotsInstalled ?? null)]
           : []),
-        row('violations', ({ info }) => info.findings),
+        row('violations', ({ info, findings = [], forkNs }) =>
+          forkNs === undefined ? info.findings : findings.length,
+        ),
         row('gaps', ({ info }) => info.gaps),
       ],
     },
@@ -184,6 +194,11 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
   ];
 }
 
+/** Marks the groups that count the whole run although the comparison begins at a fork point. */
+function getScopeOfTotals({ forkNs }: RunMetricsInput): string {
+  return forkNs === undefined ? '' : ', including the time before the fork point';
+}
+
 function toTimeRow(name: string, a: OutageTime | null, b: OutageTime | null): MetricRow {
   const toMs = (time: OutageTime | null): number | null =>
     time === null || time.certainty === 'unknown' ? null : time.ns / 1e6;
@@ -206,8 +221,8 @@ function measureLeaderless(
 }
 
 /** Counts the elections that replaced or re-elected a leader. A run's first election usually does neither. */
-function countNewElections({ elections }: RunMetricsInput): number {
-  return elections.filter(({ previousLeader }) => previousLeader !== null).length;
+function countNewElections({ elections, forkNs }: RunMetricsInput): number {
+  return elections.filter(({ previousLeader }) => previousLeader !== null || forkNs !== undefined).length;
 }
 
 function countReplacedLeaders({ elections }: RunMetricsInput): number {
@@ -246,7 +261,10 @@ function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
     const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
     return { name, a: inA ?? null, b: inB ?? null, unit: 'count' };
   };
-  return { title: 'Ballots', rows: [row('ballots chosen', 'chosen'), row('ballots preempted', 'outbid')] };
+  return {
+    title: `Ballots${getScopeOfTotals(a)}`,
+    rows: [row('ballots chosen', 'chosen'), row('ballots preempted', 'outbid')],
+  };
 }
 
 /**

@@ -7,14 +7,12 @@ import {
   listComparisonNotes,
 } from '../../../src-main/explain/comparison/describe-comparison.ts';
 import type { ComparedRunResults } from '../../../src-main/explain/comparison/load-compared-run.ts';
-import { describeChangedSettings, selectResults } from '../../../src-main/explain/comparison/main-results.ts';
+import { describeDifferences } from '../../../src-main/explain/comparison/describe-differences.ts';
+import { selectResults } from '../../../src-main/explain/comparison/main-results.ts';
 import { buildMetricsTable } from '../../../src-main/explain/comparison/metrics-table.ts';
 import type { ComparisonSide } from './linked-sides.ts';
 
-/**
- * The answer of a comparison: what differed for clients, what was changed, and the main results of both runs. The
- * default slot replaces the changed settings.
- */
+/** The answer of a comparison: what differed for clients, what was changed, and the main results of both runs. */
 const props = defineProps<{
   runs: Record<ComparisonSide, ComparedRunResults>;
   verdicts: Record<ComparisonSide, RunVerdict | null>;
@@ -26,7 +24,7 @@ const sentence = computed(() => {
   );
 });
 const notes = computed(() => listComparisonNotes(props.runs.a, props.runs.b).join(' '));
-const changed = computed(() => describeChangedSettings(props.runs.a.info, props.runs.b.info));
+const setup = computed(() => describeDifferences(props.runs.a, props.runs.b));
 const results = computed(() =>
   selectResults(buildMetricsTable({ ...props.runs.a, costs: null }, { ...props.runs.b, costs: null })),
 );
@@ -34,10 +32,18 @@ const results = computed(() =>
 
 <template>
   <section class="grid min-w-0 grid-cols-1" aria-label="Main results">
+    <p
+      v-if="setup.notRepeated.length > 0"
+      class="text-title font-semibold wrap-anywhere text-fault select-text"
+      data-testid="not-repeated"
+    >
+      {{ setup.notRepeated.join(' ') }}
+    </p>
     <p class="wrap-anywhere select-text">
       <b class="mr-1 text-title font-semibold" data-testid="comparison">{{ sentence }}</b>
       <span class="text-t2 [@media(height>=45rem)]:block"
-        >{{ ` ${$slots['default'] ? '' : (changed ?? '')} ${notes} ` }}<slot name="link"
+        ><span class="text-t1" data-testid="differences">{{ ` ${setup.differences.join(' ')}` }}</span
+        >{{ ` ${notes} ` }}<slot name="link"
       /></span>
     </p>
     <slot />

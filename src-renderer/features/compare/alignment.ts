@@ -8,7 +8,7 @@ import { formatRunTime, type RunTiming } from '../../../src-main/explain/drawing
 import { formatFaultTitle } from '../../../src-main/explain/wording/faults.ts';
 
 export interface AlignmentChoice {
-  /** One of `start`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>` or `at:<ns>`. */
+  /** One of `start`, `fork`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>` or `at:<ns>`. */
   readonly key: string;
   readonly atNs: number;
   /** A description of what happened at this time. */
@@ -21,6 +21,8 @@ export interface AlignableRun {
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
+  /** The fork point, if the other run shares one with this run. */
+  readonly forkNs?: number | undefined;
   readonly info: { readonly protocol: string; readonly coverage?: Coverage };
 }
 
@@ -35,6 +37,7 @@ export function listAlignmentChoices({
   faults,
   bookmarks,
   info,
+  forkNs,
 }: AlignableRun): AlignmentChoice[] {
   const words = getVocabulary(info.protocol, info.coverage);
   const first = elections[0];
@@ -46,6 +49,7 @@ export function listAlignmentChoices({
   });
   return [
     choice('start', 0, 'start of the run'),
+    ...(forkNs === undefined ? [] : [choice('fork', forkNs, 'fork point')]),
     ...(first ? [choice('leader', first.electedNs, `first leader, ${first.leader}`)] : []),
     ...faults.map((fault) => {
       const lost = info.coverage?.alignment === undefined && causedLeaderLoss(fault, elections);
@@ -80,7 +84,7 @@ function causedLeaderLoss({ fromNs, targets }: FaultRow, elections: readonly Ele
 
 /**
  * Chooses the events at which the timelines of two runs are aligned by default. In order of preference, they
- * are: a fault that brought down the leader, any fault, the first election, and the start of the run. The
+ * are: the fork point, a fault that brought down the leader, any fault, the first election, and the start of the run. The
  * first kind that both runs have is used.
  */
 export function chooseDefaultAlignment(
@@ -93,6 +97,7 @@ export function chooseDefaultAlignment(
   const wouldShiftFaults =
     a.filter(isFault).length === b.filter(isFault).length && findLoss(a) !== findLoss(b);
   const kinds: ((choice: AlignmentChoice) => boolean)[] = [
+    ({ key }) => key === 'fork',
     ({ lostLeader }) => lostLeader && !wouldShiftFaults,
     isFault,
     ({ key }) => key === 'leader',

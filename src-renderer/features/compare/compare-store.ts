@@ -88,6 +88,7 @@ export const useCompareStore = makeStoreAppWide(
       active.value = 'a';
       panel.value = null;
       showsDifference.value = false;
+      whole.value = true;
       firstRange.value = 'aligned';
       playsOnOpen.value = false;
     }

@@ -11,6 +11,8 @@ import type {
   RunVerdict,
   TraceQueryFunction,
 } from '../../../src-main/api/index.ts';
+import { findForkPoints } from '../../../src-main/explain/comparison/find-fork-points.ts';
+import type { RunRows } from '../../../src-main/explain/summary/find-incidents.ts';
 import {
   loadComparedRun,
   type ComparedRunResults,
@@ -79,14 +81,26 @@ export function useComparedRuns(
   let loadGeneration = 0;
   let searchGeneration = 0;
 
-  async function loadRun(runId: RunId): Promise<ComparedRunData> {
-    const query: TraceQueryFunction = (name, params) => queryTrace(bridge, runId, name, params);
-    const [rows, { bookmarks }] = await Promise.all([loadRunRows(query), query('bookmarks', {})]);
+  async function loadRuns(ids: Record<ComparisonSide, RunId>): Promise<[ComparedRunData, ComparedRunData]> {
+    const [a, b] = await Promise.all([loadRunRows(queryOf(ids.a)), loadRunRows(queryOf(ids.b))]);
+    const forkNs = findForkPoints(a.info, b.info);
+    return Promise.all([loadRun(ids.a, a, forkNs?.a), loadRun(ids.b, b, forkNs?.b)]);
+  }
+
+  function queryOf(runId: RunId): TraceQueryFunction {
+    return (name, params) => queryTrace(bridge, runId, name, params);
+  }
+
+  async function loadRun(runId: RunId, rows: RunRows, forkNs: number | undefined): Promise<ComparedRunData> {
+    const query = queryOf(runId);
+    const { bookmarks } = await query('bookmarks', {});
     const names = readDisplayNames(rows.info.options);
     // The runs can also be aligned at an election of the setup, which the results leave out.
     const { info, elections, faults } = rows;
-    const choices = listAlignmentChoices(toDisplayNames({ info, elections, faults, bookmarks }, names));
-    return { ...toDisplayNames(await loadComparedRun(query, rows), names), runId, choices };
+    const choices = listAlignmentChoices(
+      toDisplayNames({ info, elections, faults, bookmarks, forkNs }, names),
+    );
+    return { ...toDisplayNames(await loadComparedRun(query, rows, forkNs), names), runId, choices };
   }
 
   async function ask(): Promise<void> {
@@ -99,9 +113,11 @@ export function useComparedRuns(
     const ids = runIds();
     if (!ids) return;
     try {
-      const [a, b] = await Promise.all([loadRun(ids.a), loadRun(ids.b)]);
+      const [a, b] = await loadRuns(ids);
       if (number !== loadGeneration) return;
       compare.choices = { a: a.choices, b: b.choices };
+      // Before its fork point, a fork either equals its original or only starts its nodes.
+      if (a.forkNs !== undefined) compare.whole = false;
       both.value = { a, b };
       void loadCosts(number, ids);
     } catch (cause) {

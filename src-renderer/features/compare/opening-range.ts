@@ -6,6 +6,7 @@ import type { ComparisonSide } from './linked-sides.ts';
 
 interface RunWithOutages {
   readonly info: Pick<TraceInfo, 'durationNs' | 'options'>;
+  readonly forkNs?: number | undefined;
   readonly faults: readonly FaultRow[];
   readonly outages: readonly OutageRow[];
 }
@@ -19,12 +20,16 @@ const MARGIN_NS_MIN = 0.6e9;
 
 /**
  * Returns the range from shortly before the first fault until both runs have recovered from their last outage. If
- * neither has an outage, it covers the faults, or else both runs. It is in the time of run A, and may exceed that run.
+ * neither has an outage, it covers the faults, or else both runs from their fork point or start. It is in the time of run A, and may exceed that run.
  */
 export function getIncidentRange(runs: Runs, alignNs: Alignment): Viewport {
   const faults = coverPeriods(runs, alignNs, (run) => run.faults);
   const incident = coverPeriods(runs, alignNs, listIncidentOutages) ?? faults;
-  if (incident === null) return getWholeRange(runs, alignNs);
+  if (incident === null) {
+    const whole = getWholeRange(runs, alignNs);
+    const { forkNs } = runs.a;
+    return forkNs === undefined ? whole : { ...whole, fromNs: forkNs - MARGIN_NS_MIN };
+  }
   const fromNs = Math.min(incident.fromNs, faults?.fromNs ?? Infinity);
   const marginNs = Math.max((incident.toNs - fromNs) * MARGIN_SHARE, MARGIN_NS_MIN);
   return { fromNs: fromNs - marginNs, toNs: incident.toNs + marginNs };
@@ -39,10 +44,10 @@ export function getWholeRange({ a, b }: Runs, alignNs: Alignment): Viewport {
 
 /**
  * Leaves out the outages that ended before the first fault, such as a transfer to the scenario's first leader. An
- * imported run has no setup, and may not show every fault.
+ * imported run, or the time after a fork point, has no setup, and may not show every fault.
  */
-function listIncidentOutages({ info, faults, outages }: RunWithOutages): readonly Period[] {
-  if (getImportFormat(info.options) !== undefined) return outages;
+function listIncidentOutages({ info, forkNs, faults, outages }: RunWithOutages): readonly Period[] {
+  if (forkNs !== undefined || getImportFormat(info.options) !== undefined) return outages;
   return outages.filter(({ toNs }) => toNs === null || toNs > (faults[0]?.fromNs ?? 0));
 }
 

@@ -28,7 +28,8 @@ import {
   formatRunMetricValue,
 } from '../../../src-main/explain/comparison/metrics-table.ts';
 import type { MetricRow, RunMetricsInput } from '../../../src-main/explain/comparison/metrics-table.ts';
-import { describeChangedSettings, selectResults } from '../../../src-main/explain/comparison/main-results.ts';
+import { describeDifferences } from '../../../src-main/explain/comparison/describe-differences.ts';
+import { selectResults } from '../../../src-main/explain/comparison/main-results.ts';
 import { getIncidentRange, getWholeRange } from '../../../src-renderer/features/compare/opening-range.ts';
 import { syncComparedTimelines } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
@@ -104,6 +105,16 @@ describe('the alignment of two runs', () => {
       a: 'fault:f1',
       b: 'fault:f1',
     });
+  });
+
+  it('prefers the fork point to every other event', () => {
+    const run = { elections: [], faults: [], bookmarks: [], info: { protocol: 'raft' } };
+    const [original, fork] = [90e9, 2e9].map((forkNs) => listAlignmentChoices({ ...run, forkNs }));
+    expect(chooseDefaultAlignment(original, fork)).toEqual({ a: 'fork', b: 'fork' });
+    const side = { ...run, outages: [], info: { durationNs: 100e9, options: {} } };
+    const runs = { a: { ...side, forkNs: 90e9 }, b: { ...side, forkNs: 2e9 } };
+    const alignNs = { a: getAlignmentTimeNs(original, 'fork'), b: getAlignmentTimeNs(fork, 'fork') };
+    expect(getIncidentRange(runs, alignNs).fromNs).toBe(89.4e9);
   });
 
   it('is looked up by key, accepts an arbitrary time, and falls back to the start for an unknown key', () => {
@@ -353,20 +364,22 @@ describe('the table of metrics', () => {
 
 it('names the settings that differ, but not one that only one trace records', () => {
   const nodes = ['n1', 'n2', 'n3'];
-  const a = {
-    protocol: 'raft',
-    nodes,
-    options: { preVote: false, electionTimeoutMs: { min: 150, max: 300 } },
-  };
-  const b = { ...a, options: { electionTimeoutMs: { min: 150, max: 900 }, bug: 'stale-read' } };
-  expect(describeChangedSettings(a, b)).toBe(
-    'B changes bug from none to stale-read, and electionTimeoutMs.max from 300 to 900.',
-  );
-  expect(describeChangedSettings(a, { ...a, nodes: [...nodes, 'n4', 'n5'] })).toBe(
+  const info = { protocol: 'raft', nodes, coverage: { faults: 'full' }, forgotten: [] };
+  const run = (fields: object) => ({
+    info: { ...info, ...fields },
+    actions: { commands: [], refused: [], faults: [] },
+  });
+  const options = { preVote: false, electionTimeoutMs: { min: 150, max: 300 } };
+  const nameChanges = (fields: object) =>
+    describeDifferences(run({ options }), run({ options, ...fields })).differences;
+  expect(nameChanges({ options: { electionTimeoutMs: { min: 150, max: 900 }, bug: 'stale-read' } })).toEqual([
+    'B changes bug from none to stale-read and electionTimeoutMs from 150–300 to 150–900.',
+  ]);
+  expect(nameChanges({ nodes: [...nodes, 'n4', 'n5'] })).toEqual([
     'B changes the number of nodes from 3 to 5.',
-  );
-  expect(describeChangedSettings(a, a)).toBeNull();
-  expect(describeChangedSettings(a, { ...b, protocol: 'paxos' })).toBeNull();
+  ]);
+  expect(nameChanges({ protocol: 'paxos' })).toEqual(['B changes the protocol from Raft to Paxos.']);
+  expect(nameChanges({})).toEqual([]);
 });
 
 describe('two linked timelines', () => {
@@ -491,13 +504,14 @@ describe('a run whose cost metrics cannot be computed', () => {
     lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
     lab.onQuery('bookmarks', () => ({ bookmarks: [] }));
     lab.onQuery('figures', () => ({ termMax: 1, messages: [], operations: [] }));
+    lab.onQuery('events', () => ({ events: [], total: 0 }));
     lab.onQuery('outline', () => ({ count: 0, digest: '', last: null, more: false, steps: [] }));
     lab.onQuery('costs', () => {
       throw new Error('its reader took too long.');
     });
     const scope = effectScope();
     const asked = scope.run(() => useComparedRuns(() => ({ a: RUN, b: OTHER_RUN }), useCompareStore()));
-    await settle();
+    await expect.poll(() => asked?.untold.value.length).toBe(2);
     expect(asked?.both.value).not.toBeNull();
     expect(asked?.error.value).toBeNull();
     expect(asked?.costs.value).toEqual({ a: null, b: null });

@@ -105,7 +105,8 @@ export const querySchemas = {
   batch: z.strictObject({ queries: z.array(batchedQuery).min(1).max(QUERY_ROWS_MAX) }),
   info: nothing,
   totals: nothing,
-  figures: nothing,
+  /** `fromNs` leaves out earlier messages and operations. */
+  figures: z.strictObject({ fromNs: ns.optional() }),
   costs: nothing,
   stateAt,
   lanes: z.strictObject(span),
