@@ -5,6 +5,7 @@
 import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
 import { readCoverageTable } from '../coverage-rows.ts';
 import { hasImportedHistory } from '../model/coverage/coverage.ts';
+import { readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { convertStates, skipIfDamaged } from './convert-states.ts';
 import { recountLatencies } from './recount-latencies.ts';
@@ -25,6 +26,7 @@ export function convertRun(database: SqliteDatabase): void {
   separateTimerLateness(database);
   setDueTimes(database);
   markDiscardedCalls(database);
+  markIgnoredDiskIds(database);
   skipIfDamaged(() => addUnrecordedChanges(database));
   convertStates(database);
 }
@@ -69,6 +71,15 @@ function setDueTimes(database: SqliteDatabase): void {
     ) AS call
     WHERE operation.id = call.id AND due_ns <> invoked_ns - call.waited_ns`);
   if (update.run().changes > 0) recountLatencies(database);
+}
+
+/** With this planted bug, a node voted with a new disk, but did not record that it was no learner. */
+function markIgnoredDiskIds(database: SqliteDatabase): void {
+  if ((readRunOptions(database) as { bug?: unknown }).bug !== 'wiped-node-rejoins') return;
+  database.exec(`UPDATE event SET body = json_set(body, '$.ignoresDiskId', json('true'))
+    WHERE kind = 'node-started' AND CASE WHEN json_valid(body) THEN
+      body -> '$.configuration.storage' ->> source <> body ->> '$.storageId'
+      AND source IN (SELECT value FROM json_each(body, '$.configuration.voters')) END`);
 }
 
 /** The first importers of histories kept only the calls of registers, and stored others as writes to the call's name. */

@@ -216,3 +216,17 @@ it('dates the warnings that a stored trace recorded two seconds after their line
     { fromNs: 17_414 * MS, toNs: 17_414 * MS },
   ]);
 });
+
+it('marks a node that voted with a new disk, so that it is not shown as a learner', async () => {
+  const steps = [
+    { put: { key: 'x', value: 1 } },
+    { after: '100ms', wipedDisk: 'follower', for: '50ms' },
+    { after: '1s', end: 'run' },
+  ];
+  const trace = await simulate(folder, { bug: 'wiped-node-rejoins', steps });
+  const sql =
+    "SELECT source, incarnation FROM event WHERE kind = 'node-started' AND body ->> '$.ignoresDiskId'";
+  const old = toVersion12(trace, "UPDATE event SET body = json_remove(body, '$.ignoresDiskId')");
+  expect(select(trace, sql)).toHaveLength(1);
+  expect(select(old, sql)).toEqual(select(trace, sql));
+});
