@@ -23,16 +23,16 @@ export interface FateComparison {
 }
 
 /** Simulated events of one instant get timestamps that are a few nanoseconds apart. */
-const INSTANT_NS = 500;
+export const INSTANT_NS = 500;
 
-function plan({ protocol, text, seed }: FateRun) {
+export function planFateRun({ protocol, text, seed }: FateRun) {
   const scenario = parseScenario('fates.yaml', text);
   return planScenarioRun(scenario, { text, seed, setup: resolveClusterSetup(scenario, { protocol }) });
 }
 
 /** Compares every write at the end, at a random time, and just after two random changes of a log. */
 export async function compareWithOracle(run: FateRun): Promise<FateComparison> {
-  const planned = plan(run);
+  const planned = planFateRun(run);
   const oracle = new LogOracle(
     getQuorumSize(planned.header.nodes.length, readQuorums(planned.options).commit),
   );
@@ -49,13 +49,13 @@ export async function compareWithOracle(run: FateRun): Promise<FateComparison> {
       const afterChange = () => random.pick(oracle.changes).atNs + INSTANT_NS;
       const result: FateComparison = { fates: [], errors: [] };
       for (const atNs of [random.integer(0, durationNs), afterChange(), afterChange(), durationNs])
-        await compareAt(ask, oracle, ids, atNs, planned.options.quorums?.accept, result);
+        await compareFatesAt(ask, oracle, ids, atNs, planned.options.quorums?.accept, result);
       return result;
     });
   }).finally(stopWatching);
 }
 
-async function compareAt(
+export async function compareFatesAt(
   ask: TraceQueryFunction,
   oracle: LogOracle,
   ids: readonly string[],
@@ -118,7 +118,7 @@ function compareDisks(
 
 /** Runs real processes in `folder`. A write must be committed exactly if every node has applied an entry with it. */
 export async function compareWithDisks(run: FateRun, folder: string): Promise<FateComparison> {
-  const planned = plan(run);
+  const planned = planFateRun(run);
   const traceFile = path.join(folder, 'run.qlab');
   const { failure } = await runScenario({ ...planned, folder, traceFile });
   if (failure) throw new Error(`Seed ${run.seed}: ${failure}`);

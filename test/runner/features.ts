@@ -99,7 +99,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   checks: {
     files: `src-main/checks src-main/explain/findings src-renderer/features/checks
-      src-renderer/views/ChecksView.vue test/paxos-values test/fates`,
+      src-renderer/views/ChecksView.vue test/paxos-values test/fates test/explanations`,
     tests: `unit/checks unit/cli/missing-events cluster/faults/planted-bugs cluster/traces/check-imports
       cluster/traces/trace-checks cluster/traces/twins e2e/views/checks e2e/faults/frozen-at-finding`,
   },

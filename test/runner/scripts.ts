@@ -106,6 +106,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/paxos-values.ts'],
     isSeeded: true,
   },
+  explanations: {
+    summary: 'compares the counts, quorums and reasons of explanations with what the simulated replicas did',
+    run: ['test/campaigns/explanations.ts'],
+    isSeeded: true,
+  },
   fates: {
     summary: "compares the fate of every write with the nodes' logs and disks",
     run: ['test/campaigns/fates.ts'],
