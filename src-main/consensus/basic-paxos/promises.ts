@@ -2,7 +2,7 @@
  * Stores the promise and the accepted value of each slot. A promise is stored on disk as `{ ballot }` in the
  * `promise` table, keyed by slot. `paxos/persistence.ts` describes the remaining tables.
  */
-import { formatBallot, getBallotProposer } from '../paxos/ballots.ts';
+import { getBallotProposer } from '../paxos/ballots.ts';
 import { recordAccepted, writeSlot } from '../paxos/persistence.ts';
 import type { Entry, LogIndex, StorageRow, Term } from '../replica.ts';
 import type { BasicPaxosState } from './state.ts';
@@ -45,13 +45,8 @@ export function promiseWithoutPrepare(
 export function promiseLearnedBallots(basic: BasicPaxosState, entries: readonly Entry[]): void {
   for (const { index } of entries) {
     const ballot = index > basic.log.chosenTo ? (basic.log.at(index)?.ballot ?? 0) : 0;
-    if (ballot > getPromisedBallot(basic, index))
-      promiseWithoutPrepare(
-        basic,
-        index,
-        ballot,
-        `it learned a value chosen in ballot ${formatBallot(ballot)}`,
-      );
+    const reason = 'it learned a value that was chosen in this ballot';
+    if (ballot > getPromisedBallot(basic, index)) promiseWithoutPrepare(basic, index, ballot, reason);
   }
 }
 

@@ -130,6 +130,19 @@ describe('an acceptor', () => {
     expect(sentBy(acceptor.accept('n2', 102, [value(2, 102)]))).toMatchObject([{ type: 'Accepted' }]);
   });
 
+  it('records a promise that an Accept or a chosen value raises, once', () => {
+    const acceptor = new BasicPaxosDriver();
+    const votes = ({ transitions }: ReplicaEffects) => transitions.filter(({ kind }) => kind === 'vote');
+    expect(votes(acceptor.accept('n2', 102, [value(1, 102)]))).toMatchObject([
+      { slot: 1, term: 102, candidate: 'n2', reasonCode: 'no-prepare' },
+    ]);
+    expect(votes(acceptor.accept('n2', 102, [value(1, 102)]))).toEqual([]);
+    const entries = [{ ...value(3, 203), ballot: 203 }];
+    expect(votes(acceptor.receive('n2', 'Chosen', 203, { entries, chosenTo: 3 }))).toMatchObject([
+      { slot: 3, term: 203, candidate: 'n3', reasonCode: 'no-prepare' },
+    ]);
+  });
+
   it('answers a Prepare for a chosen slot with the chosen value', () => {
     const acceptor = new BasicPaxosDriver();
     acceptor.receive('n2', 'Chosen', 102, { entries: [{ ...value(1, 102), ballot: 102 }], chosenTo: 1 });
