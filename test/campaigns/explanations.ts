@@ -16,7 +16,8 @@ for (let seed = TEST_SEED; seed < TEST_SEED + Number(process.argv[2] ?? 300); se
   const { compared, differences } = await compareExplanations(run);
   count(`runs: ${run.kind}`);
   for (const [name, times] of Object.entries(compared)) count(name, times);
-  for (const difference of differences.slice(0, 3)) console.log(`Seed ${seed}, ${run.kind}, ${run.protocol}: ${difference}`);
+  for (const difference of differences.slice(0, 3))
+    console.log(`Seed ${seed}, ${run.kind}, ${run.protocol}: ${difference}`);
   count('differences', differences.length);
   count('runs with a difference', Number(differences.length > 0));
 }

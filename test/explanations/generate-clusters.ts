@@ -18,7 +18,10 @@ export function generateClusterRun(seed: number): FateRun & { kind: ClusterKind 
   const accept = random.pick([1, 2, 2, 4, 4]);
   const options = {
     ...(kind === 'flexible' && { quorums: { accept, prepare: 6 - accept } }),
-    ...(protocol === 'raft' && { preVote: random.pick([true, false]), checkQuorum: random.pick([true, false]) }),
+    ...(protocol === 'raft' && {
+      preVote: random.pick([true, false]),
+      checkQuorum: random.pick([true, false]),
+    }),
   };
   const others = shuffle(random, NODES.slice(1));
   const steps = [
@@ -30,7 +33,13 @@ export function generateClusterRun(seed: number): FateRun & { kind: ClusterKind 
     ...(kind === 'forced' ? forceCluster(random) : []),
     { after: '1s', end: 'run' },
   ];
-  const cluster = { nodes: 5, protocol, profile: 'raft-paper', awaitLeader: protocol === 'basic-paxos', options };
+  const cluster = {
+    nodes: 5,
+    protocol,
+    profile: 'raft-paper',
+    awaitLeader: protocol === 'basic-paxos',
+    options,
+  };
   return { kind, protocol, seed, text: formatScenario({ cluster, patience: '1s', steps }) };
 }
 
@@ -47,7 +56,11 @@ function changeMembers(random: Random, kind: ClusterKind, others: readonly strin
   if (kind === 'forced') return random.pick([[], [{ demote: some[0] }]]);
   if (kind !== 'joint') return [];
   const [a, b, c, d] = others;
-  return [{ demote: [a, b] }, { wait: '100ms' }, { promote: [a, b], demote: random.pick([[c], [c, d]]), transition: 'joint-explicit' }];
+  return [
+    { demote: [a, b] },
+    { wait: '100ms' },
+    { promote: [a, b], demote: random.pick([[c], [c, d]]), transition: 'joint-explicit' },
+  ];
 }
 
 /** Splits the cluster or kills some nodes, writes to every node, and heals the faults. */
@@ -69,7 +82,9 @@ function generateRound(random: Random, kind: ClusterKind, round: number): object
     // The fault interrupts this change.
     ...(change ? [{ ...changes[kind as keyof typeof changes], awaited: false, ...ALLOWED }] : []),
     ...wipes.map((node) => ({ wipedDisk: node, for: '100ms', ...ALLOWED })),
-    ...(wipes.length > 0 ? [pause(400)] : random.pick([halts, [{ partition: { groups: [some, rest] }, ...ALLOWED }]])),
+    ...(wipes.length > 0
+      ? [pause(400)]
+      : random.pick([halts, [{ partition: { groups: [some, rest] }, ...ALLOWED }]])),
     ...nodes.map(write),
     pause(1500),
     ...nodes.slice(0, 2).map((node, at) => write(node, at + 5)),
