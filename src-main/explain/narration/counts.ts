@@ -1,9 +1,14 @@
 /** Counts the voters that have a write on disk, with the configuration at that time. */
-import { countQuorum, formatQuorumCount, getVoters, readQuorums } from '../../api/index.ts';
+import {
+  countQuorum,
+  formatQuorumCount,
+  getClusterConfiguration,
+  getVoters,
+  readQuorums,
+} from '../../api/index.ts';
 import type { ClusterState, NodeId, Voters, WriteFate } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import type { EventOf } from '../../trace/model/events.ts';
-import { getClusterConfiguration } from '../wording/membership.ts';
 import { loadEvents, type NarratedCount, type NarrationSource } from './happening.ts';
 
 /** Returns the voters as a node knows them or, without a node, as the cluster does. */

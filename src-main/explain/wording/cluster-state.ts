@@ -4,6 +4,7 @@ import {
   findRunningLeader,
   formatQuorumCount,
   formsQuorum,
+  getClusterVoters,
   getVocabulary,
   hasServerClocks,
   isOpaqueCluster,
@@ -13,7 +14,6 @@ import {
 } from '../../api/index.ts';
 import type { ActiveFault, NodeState, QuorumRule, TraceInfo } from '../../api/index.ts';
 import { pluralize } from './format.ts';
-import { getClusterVoters } from './membership.ts';
 
 /** Formats the size of a quorum: `3`, or `2 and 2` for a joint configuration. */
 export function formatQuorumSize(nodes: readonly NodeState[], quorum: QuorumRule): string {

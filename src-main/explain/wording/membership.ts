@@ -7,8 +7,6 @@ import type {
 import { getMembershipStatus, isMember, RAFT_VOCABULARY } from '../../api/index.ts';
 import { formatCount } from './format.ts';
 
-export { getClusterConfiguration, getClusterVoters } from '../../api/index.ts';
-
 const STANDINGS: Record<MembershipStatus, string | null> = {
   voter: null,
   joining: 'joining',

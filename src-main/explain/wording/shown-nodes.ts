@@ -1,8 +1,8 @@
 /** Completes the nodes of a cluster's state with what the configuration says about them. */
-import { isNodeDown, isVoter } from '../../api/index.ts';
+import { getClusterConfiguration, isNodeDown, isVoter } from '../../api/index.ts';
 import type { Coverage, NodeState } from '../../api/index.ts';
 import { absentNode, compareNodeIds } from '../../trace/model/state/reducer.ts';
-import { getClusterConfiguration, isNonMember } from './membership.ts';
+import { isNonMember } from './membership.ts';
 
 /**
  * Returns the nodes as a picture or a table shows them. A member that has never started has recorded no event, so it

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
+  formatLinkName,
+  getClusterConfiguration,
+  getMembershipStatus,
   listAllLinks,
   parseLinkName,
-  formatLinkName,
-  getMembershipStatus,
 } from '../../../src-main/api/index.ts';
 import type { NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
@@ -14,7 +15,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeNodeBallot } from '../../../src-main/explain/wording/ballots.ts';
 import { capitalize, formatCount } from '../../../src-main/explain/wording/format.ts';
-import { getClusterConfiguration, getMembershipLabel } from '../../../src-main/explain/wording/membership.ts';
+import { getMembershipLabel } from '../../../src-main/explain/wording/membership.ts';
 import {
   formatAppliedIndex,
   formatDurableIndex,

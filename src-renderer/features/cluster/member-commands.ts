@@ -1,11 +1,11 @@
-import { hasRunningQuorum, isVoter } from '../../../src-main/api/index.ts';
+import { getClusterConfiguration, hasRunningQuorum, isVoter } from '../../../src-main/api/index.ts';
 import type { NodeId, NodeState } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { getClusterConfiguration, isNonMember } from '../../../src-main/explain/wording/membership.ts';
+import { isNonMember } from '../../../src-main/explain/wording/membership.ts';
 import { createSelectedNodeCommand } from './selected-node-command.ts';
 
 const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1}`);

@@ -1,10 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import {
-  isNodeDown,
-  listAllLinks,
   findFaultCatalogueEntry,
   findFaultConflict,
+  getClusterVoters,
+  isNodeDown,
+  listAllLinks,
   readQuorums,
 } from '../../../src-main/api/index.ts';
 import type {
@@ -21,7 +22,6 @@ import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { isClusterFrozen } from '../../../src-main/explain/wording/faults.ts';
-import { getClusterVoters } from '../../../src-main/explain/wording/membership.ts';
 import { toInjectedFault } from './draft.ts';
 import type { PartitionPlan, DropTarget, NodeGroups, PartitionedCluster } from './partitions.ts';
 import {

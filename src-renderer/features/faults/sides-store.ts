@@ -8,8 +8,8 @@ import type {
   NodeState,
   QuorumRule,
 } from '../../../src-main/api/index.ts';
-import { blocksLink, canCommit, readQuorums } from '../../../src-main/api/index.ts';
-import { getClusterConfiguration, isNonMember } from '../../../src-main/explain/wording/membership.ts';
+import { blocksLink, canCommit, getClusterConfiguration, readQuorums } from '../../../src-main/api/index.ts';
+import { isNonMember } from '../../../src-main/explain/wording/membership.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import type { NodeGroups } from './partitions.ts';

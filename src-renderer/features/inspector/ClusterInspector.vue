@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import {
   countQuorum,
   formatQuorumCount,
+  getClusterConfiguration,
   getClusterVoters,
   MAJORITY_QUORUMS,
   readQuorums,
@@ -14,7 +15,6 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { describeClusterState, formatQuorumSize } from '../../../src-main/explain/wording/cluster-state.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
-import { getClusterConfiguration } from '../../../src-main/explain/wording/membership.ts';
 import { describeUnobservedState } from '../../../src-main/explain/wording/systems.ts';
 import { useExercisesStore } from '../exercises/exercises-store.ts';
 import ForkOrigin from '../fork/ForkOrigin.vue';

@@ -1,13 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatWholePercent, replaceUnprintable } from '../../../src-main/api/index.ts';
+import {
+  formatWholePercent,
+  getClusterConfiguration,
+  replaceUnprintable,
+} from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { listActiveFaultsAndOutages } from '../../../src-main/explain/wording/faults.ts';
-import { getClusterConfiguration, getMembershipLabel } from '../../../src-main/explain/wording/membership.ts';
+import { getMembershipLabel } from '../../../src-main/explain/wording/membership.ts';
 import { explainNodeRole } from '../../../src-main/explain/wording/node-role.ts';
 import { listNodeDetails, listProgramNodeDetails } from '../../../src-main/explain/wording/node-facts.ts';
 import { describeNodeStatus, describeUncommittedEntries } from '../../../src-main/explain/wording/nodes.ts';

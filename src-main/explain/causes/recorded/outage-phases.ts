@@ -1,5 +1,12 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import { getFaultEffect, getMeasuredEndNs, getVoters, haltsNode, selectClaims } from '../../../api/index.ts';
+import {
+  getClusterConfiguration,
+  getFaultEffect,
+  getMeasuredEndNs,
+  getVoters,
+  haltsNode,
+  selectClaims,
+} from '../../../api/index.ts';
 import type {
   ClaimedIncident,
   ClusterState,
@@ -16,7 +23,6 @@ import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
 import type { DiagnosedRun } from '../log-evidence.ts';
 import { WINDOW_NS } from '../time-windows.ts';
-import { getClusterConfiguration } from '../../wording/membership.ts';
 
 /** One stall, or the part of a leaderless period from the loss of one leader to that of the next. */
 export interface OutagePhase extends TimeInterval {

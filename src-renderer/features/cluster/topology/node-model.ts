@@ -1,6 +1,7 @@
 /** Computes what the picture of each node shows. The window, its table and exported images share the result. */
 import {
   findRunningLeader,
+  getClusterConfiguration,
   getQuorumSize,
   isNodeDown,
   measureColumns,
@@ -22,11 +23,7 @@ import {
 } from '../../../../src-main/explain/timeline/faults/log-causes.ts';
 import { describeFaultEffect } from '../../../../src-main/explain/wording/faults.ts';
 import { pluralize } from '../../../../src-main/explain/wording/format.ts';
-import {
-  getClusterConfiguration,
-  getMembershipLabel,
-  isNonMember,
-} from '../../../../src-main/explain/wording/membership.ts';
+import { getMembershipLabel, isNonMember } from '../../../../src-main/explain/wording/membership.ts';
 import {
   getCutOffLabel,
   describeNodeStatus,

@@ -1,6 +1,7 @@
 /** What the cluster's canvas shows. The Cluster view, exported images and Home's preview build it alike. */
+import { getClusterConfiguration } from '../../../../src-main/api/index.ts';
 import type { ClusterState, LinkName, NodeId, NodeState } from '../../../../src-main/api/index.ts';
-import { getClusterConfiguration, isNonMember } from '../../../../src-main/explain/wording/membership.ts';
+import { isNonMember } from '../../../../src-main/explain/wording/membership.ts';
 import { findPartitionSides } from '../../faults/sides-store.ts';
 import { layoutHeldMessages, type HeldMarker } from './held-markers.ts';
 import type { Size, TopologyLayout } from './layout.ts';

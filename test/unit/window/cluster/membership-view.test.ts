@@ -5,7 +5,7 @@ import { createSSRApp } from 'vue';
 import type { Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
 import type { Configuration, ActiveConfiguration, MessageDetail } from '../../../../src-main/api/index.ts';
-import { formsQuorum, MAJORITY } from '../../../../src-main/api/index.ts';
+import { formsQuorum, getClusterConfiguration, MAJORITY } from '../../../../src-main/api/index.ts';
 import { parseCall } from '../../../../src-main/api/schemas.ts';
 import {
   getCommandAvailability,
@@ -37,7 +37,6 @@ import { useCursorStore } from '../../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../../src-renderer/stores/selection.ts';
 import {
-  getClusterConfiguration,
   describeConfigurationOrigin,
   getMembershipLabel,
 } from '../../../../src-main/explain/wording/membership.ts';
