@@ -250,7 +250,7 @@ async function onProcesses(
       ...(seed === undefined ? {} : { seed }),
       ...(given === undefined ? {} : { scenario: given.text }),
       repeats: flags.repeat !== false && flags.scenario === undefined,
-      forMs,
+      ...(flags.scenario === undefined && { forMs }),
     },
     ({ runId }) => {
       place = chooseRunLocation(flags, runId);
@@ -263,7 +263,7 @@ async function onProcesses(
   });
   if (place === undefined) throw new Error('No folder was chosen for the disks of the fork');
   const { folder, traceFile } = place;
-  const { fork: start, header, continuation } = prepared;
+  const { fork: start, header } = prepared;
   const ended = new AbortController();
   const interrupt = (): void => ended.abort();
   const timer =
@@ -274,8 +274,7 @@ async function onProcesses(
   try {
     const scenario =
       actions === undefined
-        ? (given?.scenario ??
-          parseScenario('fork', createEndingScenario(header.title, forMs, continuation.repetition)))
+        ? (given?.scenario ?? parseScenario('fork', createEndingScenario(header.title)))
         : convertActionsToScenario(actions, prepared, forNs);
     const result = await runScenario({
       ...prepared,

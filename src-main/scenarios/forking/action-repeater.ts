@@ -72,7 +72,7 @@ export class ActionRepeater {
    * Performs each action at its time. A wait for a leader postpones all later actions, so that faults keep their
    * lengths. An action that fails is recorded as refused, and the others continue.
    */
-  async perform({ active, actions }: Repetition): Promise<void> {
+  async perform({ active, actions, endMs = 0 }: Repetition): Promise<void> {
     const { clock } = this.#live;
     let startMs = clock.nowMs();
     const endings: Promise<void>[] = [];
@@ -94,6 +94,7 @@ export class ActionRepeater {
       } else await this.#send(command, action);
     }
     await Promise.all(endings);
+    await pause(clock, startMs + endMs - clock.nowMs(), this.#signal);
   }
 
   /** Executes a command. Resolves with undefined if it fails, which the trace then records. */

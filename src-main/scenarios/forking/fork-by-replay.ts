@@ -166,6 +166,7 @@ export async function forkSimulatedScenario(
       profile: info.profile,
       options: mergeOptionChanges(before, settings.options ?? {}),
       nodes: scenario.cluster.nodes,
+      firstNode: scenario.cluster.firstNode,
       seed: info.seed,
     }),
     scenario: info.scenario,

@@ -33,7 +33,7 @@ import { getOperationTimeoutMs } from '../run-scenario.ts';
 import type { ForkContinuation } from './continue-fork.ts';
 import { readOriginalScenario } from './fork-steps.ts';
 import { planKeptFaults } from './plan-kept-faults.ts';
-import { planExpiries, planRepetition } from './plan-repetition.ts';
+import { endRepetition, planExpiries, planRepetition } from './plan-repetition.ts';
 
 /**
  * Returns the planted bug of a run that was simulated from a schedule. Such a run stores the bug in its
@@ -70,7 +70,7 @@ interface ProcessForkSettings {
   readonly scenario?: string;
   /** False to leave out the later faults and commands of the original. */
   readonly repeats?: boolean;
-  /** Leaves out the actions that follow this long after the fork point. */
+  /** How long the fork continues before any scenario begins. Later actions are left out. */
   readonly forMs?: number | undefined;
   /** Replaces the number of clients at the fork point. */
   readonly clients?: number | undefined;
@@ -158,19 +158,19 @@ function planContinuation(
   { info, atNs, actions, wasServing }: ForkPoint,
   restoration: RestoredClusterState,
   steps: readonly ScenarioStep[],
-  { repeats = true, forMs = Infinity, clients = restoration.workload.clients }: ProcessForkSettings,
+  { repeats = true, forMs, clients = restoration.workload.clients }: ProcessForkSettings,
 ): Pick<PreparedFork, 'continuation' | 'notRepeatable'> & Pick<ForkedRunInitialState, 'faults'> {
   const { repetition, impossible } = planRepetition(actions, atNs, steps);
   const { beforeStart, afterStart } = planKeptFaults(repetition.active, actions, atNs, restoration);
   const workload = clients > 0 ? [{ kind: 'workload', ...restoration.workload, clients } as const] : [];
-  const later = repeats ? repetition.actions.filter(({ afterMs }) => afterMs <= forMs) : [];
+  const later = repeats ? repetition : { ...repetition, actions: [] };
   return {
     faults: beforeStart,
     continuation: {
       wasServing,
       opening: [...afterStart, ...workload],
       expiries: planExpiries(actions, atNs),
-      repetition: { ...repetition, actions: later },
+      repetition: forMs === undefined ? later : endRepetition(later, forMs),
     },
     notRepeatable: repeats ? describeMissingActions('cannot', impossible, getVocabulary(info.protocol)) : [],
   };

@@ -4,7 +4,6 @@ import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { toWorkloadField } from '../language/workload.ts';
 import { readStoredScenario, type Scenario } from '../scenario.ts';
 import { FileError } from '../text-file.ts';
-import type { Repetition } from './repetition.ts';
 
 /** Returns undefined if the run had no scenario, or one that this version cannot read. */
 export function readOriginalScenario({ scenario }: Pick<TraceInfo, 'scenario'>): Scenario | undefined {
@@ -28,8 +27,7 @@ export function createWorkloadOnlyScenario(title: string, workload: WorkloadRequ
   });
 }
 
-/** Returns the text of a scenario that follows `repetition`, and ends the fork `forMs` after its fork point. */
-export function createEndingScenario(title: string, forMs: number, repetition?: Repetition): string {
-  const restMs = forMs - (repetition?.actions.at(-1)?.afterMs ?? 0);
-  return createWorkloadOnlyScenario(title, { clients: 0 }, Math.max(1, Math.round(restMs)));
+/** Returns the text of a scenario that only ends the fork, after `forMs`. Active faults and clients continue. */
+export function createEndingScenario(title: string, forMs = 1): string {
+  return createWorkloadOnlyScenario(title, { clients: 0 }, forMs);
 }

@@ -5,7 +5,7 @@ import type { SimulatedForkCommand } from '../virtual-run.ts';
 import type { ForkScenarioResult } from './fork-messages.ts';
 import { getRemainingMs, type ForkPoint } from './fork-point.ts';
 import { createEndingScenario } from './fork-steps.ts';
-import { planRepetition } from './plan-repetition.ts';
+import { endRepetition, planRepetition } from './plan-repetition.ts';
 
 type ForkChanges = Omit<SimulatedForkCommand, 'kind' | 'from' | 'startOptions'>;
 
@@ -43,9 +43,8 @@ export async function forkWithLaterActions(
     (failure === null && (changes.seed ?? changes.forMs) !== undefined);
   if (missing.length === 0 || isFinal) return first;
 
-  const planned = planRepetition(actions, atNs, steps).repetition;
-  const repetition = { ...planned, actions: planned.actions.filter(({ afterMs }) => afterMs <= forMs) };
-  const scenario = createEndingScenario(info.title, forMs, repetition);
+  const repetition = endRepetition(planRepetition(actions, atNs, steps).repetition, forMs);
+  const scenario = createEndingScenario(info.title);
   const reason = failure ?? 'The remaining steps did not cause the same faults.';
   return {
     ...(await simulate({ ...unlimited, scenario, repetition })),

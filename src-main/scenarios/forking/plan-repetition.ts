@@ -101,6 +101,11 @@ export function planExpiries({ faults }: RunActions, atNs: Nanoseconds): Repetit
   return { active: listActiveFaults(faults, atNs), actions: actions.sort((a, b) => a.afterMs - b.afterMs) };
 }
 
+/** Ends a repetition `endMs` after the fork point, without the actions that would follow. */
+export function endRepetition({ active, actions }: Repetition, endMs: number): Repetition {
+  return { active, actions: actions.filter(({ afterMs }) => afterMs <= endMs), endMs };
+}
+
 /** Returns the nodes that a command other than `inject` names. */
 export function listCommandNodes(command: Command): NodeId[] {
   if (command.kind === 'change-membership') return command.changes.map(({ node }) => node);

@@ -39,5 +39,7 @@ export const repetitionSchema = z.strictObject({
   active: z.array(z.strictObject({ id: z.string(), fault: faultSchema })),
   /** In time order. */
   actions: z.array(repeatedAction),
+  /** The time since the fork point at which the fork ends. Absent if a scenario or the user decides that. */
+  endMs: z.number().min(0).optional(),
 });
 export type Repetition = z.infer<typeof repetitionSchema>;
