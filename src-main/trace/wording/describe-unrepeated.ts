@@ -35,7 +35,9 @@ export function describeMissingActions(
   const items = [
     ...faults.map(formatTimedFault),
     ...endings.map((fault) => `the end of ${formatFaultTitle(fault)} ${at(fault.toNs ?? 0)}`),
-    ...commands.map(({ command, atNs }) => `“${uncapitalize(describeCommand(command, words))}” ${at(atNs)}`),
+    ...commands.map(
+      ({ command, atNs }) => `the command to ${uncapitalize(describeCommand(command, words))} ${at(atNs)}`,
+    ),
   ];
   return items.length === 0 ? [] : [`The fork ${verb} repeat ${formatFirstItems(items)}.`];
 }

@@ -63,7 +63,7 @@ describe('a fork between two crashes of the leader', async () => {
     const compared = await compareTraces(file, original);
     expect(compared.notRepeated).toEqual([
       expect.stringMatching(
-        /^The fork did not repeat kill n\d \(the leader\) at 4\.\d+ s and “.*lamp.*” at 5\.\d+ s\.$/,
+        /^The fork did not repeat kill n\d \(the leader\) at 4\.\d+ s and the command to send .*lamp.* at 5\.\d+ s\.$/,
       ),
     ]);
     expect(notRepeated.map((text) => text.replace(/\s/g, ' '))).toEqual(compared.notRepeated);
