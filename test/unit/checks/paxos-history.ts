@@ -9,6 +9,7 @@ import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import type { QuorumSizes } from '../../../src-main/consensus/paxos/options.ts';
 import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { formatEventId, type EventPayload, type TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { readQuorums } from '../../../src-main/trace/model/quorums.ts';
 
 const MS = 1e6;
 const CONFIGURATION = createVoterConfiguration(['n1', 'n2', 'n3']);
@@ -110,7 +111,7 @@ export class PaxosHistory {
   ): { readonly verdict: string | undefined; readonly findings: readonly Finding[] } {
     const facts = { protocol: this.#protocol, clientSessions: true };
     const checks = createInvariantChecker({
-      facts: quorums === undefined ? facts : { ...facts, quorums },
+      facts: quorums === undefined ? facts : { ...facts, quorums: readQuorums({ quorums }) },
       rules: [rule],
     });
     for (const event of this.events) checks.feed(event);

@@ -66,7 +66,9 @@ it('replaying the events of a Paxos run reproduces the state of its replicas, in
 it('all rules also hold if the events of a run are checked in trace order', () => {
   for (const schedule of SCHEDULES) {
     const { simulation, events } = run(schedule);
-    const checks = createInvariantChecker({ facts: { protocol: 'paxos', ...simulation.options } });
+    const checks = createInvariantChecker({
+      facts: { protocol: 'paxos', ...simulation.options, quorums: simulation.quorums },
+    });
     const byTime = [...events].sort(
       (one, other) =>
         one.atNs - other.atNs ||
