@@ -67,5 +67,5 @@ fix:
       highlight: [$away.term, $old.term]
     - after: { end: run }
       title: $away has returned, and $old is still the leader
-      text: $away caught up as a follower. There was no election.
+      text: $away caught up as a follower. There was no new election.
       highlight: [$old, $away]

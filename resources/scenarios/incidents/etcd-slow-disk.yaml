@@ -75,6 +75,6 @@ fix:
     - after: { end: run }
       title: $old is still the leader
       text: >-
-        The fsync finished before an election timer expired. There was no election, but the clients had to wait
+        The fsync finished before an election timer expired. There was no new election, but the clients had to wait
         for the disk.
       view: timeline

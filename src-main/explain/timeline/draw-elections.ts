@@ -72,6 +72,10 @@ export function drawQuorumLossPeriods(
     let toPx = 0;
     for (const text of texts)
       toPx ||= drawSpanLabel(context, text, start, layout.electionsPx, limit, palette.t2, font);
+    // Without its label, a long bar would look like an election.
+    const inside = Math.max(bar.left + 2, 0) + LABEL_INSET_PX;
+    for (const text of texts)
+      toPx ||= drawSpanLabel(context, text, inside, layout.electionsPx, bar.right, palette.t2, font);
     if (toPx === 0) continue;
     drawn++;
     names.push({ hit: { kind: 'interruption', period }, fromPx: bar.left, toPx, topPx: layout.electionsPx });

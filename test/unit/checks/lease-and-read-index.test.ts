@@ -64,7 +64,7 @@ describe('Lease and ReadIndex', () => {
       .complete('c2/1', 1, { read: 'read-index', value: 'a', node: 'n3' });
     const finding = run.judge().finding('lease-and-read-index');
     expect(finding.text).toBe(
-      'Read c2/1 of x, served by ReadIndex on n3, returned the state at entry 1, but entry 2 (x = b) had been acknowledged before the read was invoked (Raft dissertation §6.4).',
+      'Read c2/1 of x, served by n3, returned the state at entry 1, but entry 2 (x = b) had been acknowledged before the read was invoked (Raft dissertation §6.4).',
     );
     expect(finding.events).toHaveLength(3);
   });

@@ -118,7 +118,8 @@ function howServed({ read, node }: PayloadOf<'complete'>): string {
     case 'lease':
       return `under a lease${by}`;
     case 'read-index':
-      return `by ReadIndex${by}`;
+      // The mode is what the client asked for. It does not show that the node confirmed its leadership.
+      return node === undefined ? 'without a log entry' : `by ${node}`;
     default:
       return `through the log${by}`;
   }

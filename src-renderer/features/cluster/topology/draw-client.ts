@@ -69,7 +69,8 @@ export function formatOperationLabel(
 ): string {
   const write = isWorkloadValue(value ?? '') ? `write ${key}` : formatWrite({ key, value }, 'label');
   const request = call === 'put' ? write : `${call} ${key}`;
-  const success = call === 'get' && !isWorkloadValue(result ?? '') ? (result ?? 'no value') : 'done';
+  const success =
+    call === 'get' && !isWorkloadValue(result ?? '') ? (result ?? `no value for ${key}`) : 'done';
   const answer = outcome === 'ok' ? success : outcome === 'fail' ? 'failed' : 'outcome unknown';
   const characters = [...(isAnswer ? answer : request)];
   return characters.length > LABEL_LENGTH_MAX

@@ -140,7 +140,7 @@ export function buildNodeModels(
       role: isNodeDown(node) ? 'down' : getRoleOrStatusLabel(node, words),
       term,
       note: isCutOff
-        ? getCutOffLabel(words)
+        ? `${node.lease ? 'lease, ' : ''}${getCutOffLabel(words)}`
         : isLogInDoubt
           ? 'log unknown'
           : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),

@@ -63,6 +63,16 @@ it('does not say that a leader cannot commit while it commits through held messa
   expect(pictures[0]?.[0]).toMatchObject({ role: 'leader', isCutOff: false, note: '', node: { commit: 3 } });
 });
 
+it('shows the lease of a leader that is cut off, until the lease ends', async () => {
+  const listNotes = async (scenario: string) =>
+    (await play(scenario)).pictures.map((nodes) => nodes[0]?.note);
+  expect((await listNotes('why/lease-clocks')).slice(0, 2)).toEqual([
+    'lease, cannot commit',
+    'lease, cannot commit',
+  ]);
+  expect((await listNotes('why/lease-clocks-fixed'))[1]).toBe('cannot commit');
+});
+
 describe('a member that has never started', () => {
   const THREE = members(['n1', 'n2', 'n3'], 4);
 

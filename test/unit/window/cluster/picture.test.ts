@@ -225,7 +225,9 @@ describe('a write', () => {
         formatOperationLabel({ ...WRITE, outcome }, true),
       ),
     ).toEqual(['done', 'failed', 'outcome unknown']);
-    expect(formatOperationLabel({ ...WRITE, call: 'get', result: null }, true)).toBe('no value');
+    expect(formatOperationLabel({ ...WRITE, call: 'get', result: null }, true)).toBe(
+      `no value for ${WRITE.key}`,
+    );
   });
 });
 

@@ -287,6 +287,13 @@ describe('a label above the lanes', () => {
     expect(hitTest(picture, 590, layout.electionsPx + 5)).toBeUndefined();
     expect(clear).not.toHaveBeenCalled();
   });
+
+  it('is inside a long outage without an election, if there is no room after it', () => {
+    const period = { leader: 'n4', fromNs: 1e8, toNs: 9.99e8, endedBy: 'commit', election: null } as const;
+    const { context, drawn } = recordedCanvas();
+    drawQuorumLossPeriods(context, { elections: [], interruptions: [period] }, layout, axis, palette);
+    expect(drawn.find(({ call }) => call === 'fillText')?.args[0]).toContain('no election');
+  });
 });
 
 describe('the timestamp of the cursor', () => {
