@@ -7,7 +7,7 @@ import { CommandExecutor } from '../../control/command-executor.ts';
 import { pause } from '../../control/control-clock.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import { toError } from '../../runtime/error-message.ts';
-import { resolveFaultTargets } from '../../simulation/engine/resolve-fault-targets.ts';
+import { resolveFaultTargets } from '../../trace/model/faults/resolve-fault-targets.ts';
 import type { Command, CommandResult } from '../../trace/model/commands/commands.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { FaultId } from '../../trace/model/events.ts';

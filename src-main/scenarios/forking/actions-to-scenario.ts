@@ -3,7 +3,7 @@
  * continue on real processes.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import { resolveFaultTargets } from '../../simulation/engine/resolve-fault-targets.ts';
+import { resolveFaultTargets } from '../../trace/model/faults/resolve-fault-targets.ts';
 import { FORK_EXTRA_RUN_TIME_NS } from '../../simulation/fork/fork-schedule.ts';
 import type { ScheduleAction, NodeRef } from '../../simulation/schedule/schedule.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';

@@ -14,7 +14,7 @@ import type {
   NodeResolver,
 } from '../schedule/schedule.ts';
 import type { SimulatedFaults } from './simulated-faults.ts';
-import { resolveFaultTargets } from './resolve-fault-targets.ts';
+import { resolveFaultTargets } from '../../trace/model/faults/resolve-fault-targets.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import type { Triggers } from './triggers.ts';

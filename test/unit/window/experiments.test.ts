@@ -145,6 +145,7 @@ describe('the results of an experiment', () => {
     lab.setRuns(summary({ durationNs: 5e9 }));
     lab.on('openTrial', () => ({ runId: RUN }));
     lab.onQuery('elections', () => ({ elections: [first, lost] }));
+    lab.onQuery('events', () => ({ events: [], total: 0 }));
     lab.onQuery('leaderless', () => ({
       leaderless: [{ leader: 'n1', fromNs: 2e9, toNs: 2.4e9, endedBy: 'election', election: 2 }],
     }));

@@ -1,16 +1,15 @@
-import type { NodeId } from '../../consensus/replica.ts';
-import { isLinkFault, type Fault, type LinkName } from '../../trace/model/faults/fault.ts';
-import { parseLinkName, formatLinkName } from '../../trace/model/faults/links.ts';
-import type { NodeRef } from '../schedule/schedule.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import { isLinkFault, type Fault, type LinkName } from './fault.ts';
+import { parseLinkName, formatLinkName } from './links.ts';
 
 /**
  * Resolves the node references in a fault to node ids. Two references may resolve to the same node, so links
  * from a node to itself are removed.
  */
-export function resolveFaultTargets(fault: Fault, resolve: (node: NodeRef) => NodeId): Fault {
+export function resolveFaultTargets(fault: Fault, resolve: (node: string) => NodeId): Fault {
   if (!isLinkFault(fault)) return { ...fault, node: resolve(fault.node) };
-  const found = new Map<NodeRef, NodeId>();
-  const nodeAt = (ref: NodeRef): NodeId => {
+  const found = new Map<string, NodeId>();
+  const nodeAt = (ref: string): NodeId => {
     let node = found.get(ref);
     if (node === undefined) found.set(ref, (node = resolve(ref)));
     return node;
