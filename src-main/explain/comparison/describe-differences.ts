@@ -21,10 +21,15 @@ import type { ComparedRunResults } from './load-compared-run.ts';
 type Run = Pick<ComparedRunResults, 'info' | 'actions' | 'forkNs'>;
 type Side = Run & { readonly name: 'A' | 'B' };
 
+const SWITCH_VERBS: ReadonlyMap<string, string> = new Map([
+  ['false true', 'turns on'],
+  ['true false', 'turns off'],
+]);
+
 export interface RunDifferences {
   /** What a fork did not repeat of its original. It precedes every result, because it can explain all of them. */
   readonly notRepeated: readonly string[];
-  /** One sentence for the settings, and one for each run with faults of its own. */
+  /** The sentences about the settings, and one for each run with faults of its own. */
   readonly differences: readonly string[];
 }
 
@@ -69,10 +74,15 @@ function describeChangedSettings(base: Side, changed: Side): string[] {
   if ([base, changed].some(({ info }) => getImportFormat(info.options) !== undefined)) return [];
   const [before, after] = [listSettings(base), listSettings(changed)];
   // An option that only one trace records is unknown in the other.
-  const changes = [...before]
-    .filter(([name, value]) => after.has(name) && after.get(name) !== value)
-    .map(([name, value]) => `${name} from ${value} to ${after.get(name)}`);
-  return changes.length === 0 ? [] : [`${changed.name} changes ${formatList(changes)}.`];
+  const changes = [...before].flatMap(([name, from]) => {
+    const to = after.get(name) ?? from;
+    if (to === from) return [];
+    const verb = SWITCH_VERBS.get(`${from} ${to}`);
+    return verb ? { verb, what: name } : { verb: 'changes', what: `${name} from ${from} to ${to}` };
+  });
+  return [...Map.groupBy(changes, ({ verb }) => verb)].map(
+    ([verb, alike]) => `${changed.name} ${verb} ${formatList(alike.map(({ what }) => what))}.`,
+  );
 }
 
 /** Returns each setting as text, as it was at the fork point or else at the start. */
@@ -80,10 +90,17 @@ function listSettings(run: Run): Map<string, string> {
   const { info, actions, forkNs } = run;
   // A simulated fork applies its options one nanosecond after the fork point.
   const options = forkNs === undefined ? info.options : getOptionsAt(info, actions.commands, forkNs + 1);
+  const { electionTimeoutMs, heartbeatMs } = options as {
+    electionTimeoutMs?: unknown;
+    heartbeatMs?: unknown;
+  };
   return flatten({
     'the protocol': getProtocolName(info.protocol),
     ...listClusterSize(info, forkNs !== undefined),
     bug: 'none',
+    // The timers explain most differences, so they precede the other options.
+    ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
+    ...(heartbeatMs !== undefined && { heartbeatMs }),
     ...options,
     ...listLoad(run),
   });

@@ -379,6 +379,10 @@ it('names the settings that differ, but not one that only one trace records', ()
     'B changes the number of nodes from 3 to 5.',
   ]);
   expect(nameChanges({ protocol: 'paxos' })).toEqual(['B changes the protocol from Raft to Paxos.']);
+  expect(nameChanges({ options: { preVote: true, electionTimeoutMs: { min: 1000, max: 2000 } } })).toEqual([
+    'B changes electionTimeoutMs from 150–300 to 1000–2000.',
+    'B turns on preVote.',
+  ]);
   expect(nameChanges({})).toEqual([]);
 });
 
