@@ -1,6 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { spawn } from 'node:child_process';
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessWatchdog } from '../../../src-main/processes/process-watchdog.ts';
 
+// The test's own process would use up the CPU limit on a busy machine.
+const idle = spawn(process.execPath, ['-e', 'process.stdin.resume()']);
+afterAll(() => void idle.kill());
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
@@ -10,10 +14,9 @@ afterEach(() => vi.useRealTimers());
  */
 function watched(tellsUsage: boolean, ms: number): { signals: string[]; exceeded: string | undefined } {
   const signals: string[] = [];
-  const child = { pid: process.pid, signal: (signal: string) => void signals.push(signal) };
+  const child = { pid: idle.pid!, signal: (signal: string) => void signals.push(signal) };
   const watch = new ProcessWatchdog(child, tellsUsage);
   watch.begin({ rssBytesMax: Infinity, cpuMsMax: 1_500, wallMsMax: 30_000 });
-  // Advancing the fake timers uses almost no real CPU time.
   vi.advanceTimersByTime(ms);
   watch.end();
   return { signals, exceeded: watch.exceeded };
