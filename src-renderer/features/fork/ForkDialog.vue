@@ -92,7 +92,7 @@ const lost = computed(() =>
       <b v-if="fork.answer?.notRepeated.length" class="mb-2 block font-semibold text-fault">
         {{ fork.answer.notRepeated.join(' ') }}
       </b>
-      {{ fork.answer?.same }}
+      <span>{{ fork.answer?.same }}</span>
     </template>
     <p v-if="fork.answer?.timedBecause" class="mb-3">{{ fork.answer.timedBecause }}</p>
     <p v-if="fork.answer?.replayMismatch" class="mb-3">{{ fork.answer.replayMismatch }}</p>
