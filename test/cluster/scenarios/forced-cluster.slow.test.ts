@@ -70,6 +70,7 @@ describe('a forced new cluster', () => {
       at,
       '--engine',
       'process',
+      '--no-repeat',
       '--for',
       '1s',
       '--trace',
