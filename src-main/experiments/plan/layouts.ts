@@ -1,7 +1,7 @@
 /** Places members in zones, and counts which failures a layout survives. */
 import type { PlanZone, ZoneRoundTrip } from '../model/plan-request.ts';
 import { findRoundTripMs } from './network.ts';
-import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
+import { countToleratedFailures as countTolerated, MAJORITY_QUORUMS } from '../../trace/model/quorums.ts';
 
 /** The zones that have members. */
 export type Layout = readonly PlanZone[];
@@ -12,8 +12,7 @@ export function countMembers(layout: Layout): number {
 
 /** Returns the number of members that can fail while the others still form a majority. */
 export function countToleratedFailures(layout: Layout): number {
-  const members = countMembers(layout);
-  return members - getQuorumSize(members, MAJORITY);
+  return countTolerated(countMembers(layout), MAJORITY_QUORUMS);
 }
 
 export function getZoneMembers(layout: Layout, zone: string): number {

@@ -1,24 +1,9 @@
 /** Counts the voters that have a write on disk, with the configuration at that time. */
-import {
-  countQuorum,
-  formatQuorumCount,
-  getClusterConfiguration,
-  getVoters,
-  readQuorums,
-} from '../../api/index.ts';
-import type { ClusterState, NodeId, Voters, WriteFate } from '../../api/index.ts';
+import { countQuorum, formatQuorumCount, getClusterVoters, readQuorums } from '../../api/index.ts';
+import type { Voters, WriteFate } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { loadEvents, type NarratedCount, type NarrationSource } from './happening.ts';
-
-/** Returns the voters as a node knows them or, without a node, as the cluster does. */
-function getKnownVoters({ nodes }: ClusterState, node?: NodeId): Voters {
-  const known = nodes.find(({ id }) => id === node)?.configuration ?? getClusterConfiguration(nodes);
-  return getVoters(
-    known?.configuration,
-    nodes.map(({ id }) => id),
-  );
-}
 
 /** Returns the voters with which a node made a decision. That decision may itself have changed them. */
 export async function loadDecidingVoters(
@@ -26,11 +11,11 @@ export async function loadDecidingVoters(
   { source: node, seq, atNs }: EventOf<'commit' | 'role'>,
 ): Promise<Voters> {
   const changes = await loadEvents(source, { kinds: ['configuration'], sources: [node] }, atNs);
-  if (changes.length === 0) return getKnownVoters(source.state, node);
+  if (changes.length === 0) return getClusterVoters(source.state.nodes, node);
   const adopted = changes.findLast((one) => one.atNs === atNs && one.seq < seq && one.stage !== 'committed');
   return (
     adopted?.configuration ??
-    getKnownVoters(await source.ask('stateAt', { atNs: Math.max(atNs - 1, 0) }), node)
+    getClusterVoters((await source.ask('stateAt', { atNs: Math.max(atNs - 1, 0) })).nodes, node)
   );
 }
 
@@ -44,7 +29,7 @@ export function countCopies(
     ({ id, role, term }) => id === entry?.createdBy && role === 'leader' && term === entry.term,
   );
   const count = countQuorum(
-    voters ?? getKnownVoters(state, leader?.id),
+    voters ?? getClusterVoters(state.nodes, leader?.id),
     readQuorums(info.options).commit,
     (node) => nodes.includes(node) && storedOn.includes(node),
   );

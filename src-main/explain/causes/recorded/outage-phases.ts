@@ -74,7 +74,7 @@ export function listPhases({ claims }: ClaimedIncident, { info, elections }: Dia
   });
 }
 
-/** Returns the configuration of the leader, or of any node if there is no leader. */
+/** Returns the voters of the leader, or of the cluster if there is no leader. */
 export function getLeaderVoters(
   { nodes }: ClusterState,
   leader: NodeId | null,

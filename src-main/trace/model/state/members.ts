@@ -48,10 +48,11 @@ function rank({ index, committed }: ActiveConfiguration): number {
   return (committed === false ? 0 : Number.MAX_SAFE_INTEGER / 2) + (index ?? 0);
 }
 
-/** Returns the voters of the cluster's configuration, or all nodes if none was recorded. */
-export function getClusterVoters(nodes: readonly NodeState[]): Voters {
+/** Returns the voters as `node` knows them, or else those of the cluster. All nodes vote if none were recorded. */
+export function getClusterVoters(nodes: readonly NodeState[], node?: NodeId): Voters {
+  const known = nodes.find(({ id }) => id === node)?.configuration ?? getClusterConfiguration(nodes);
   return getVoters(
-    getClusterConfiguration(nodes)?.configuration,
+    known?.configuration,
     nodes.map(({ id }) => id),
   );
 }
