@@ -16,6 +16,8 @@ export const REASON_CODES = [
    * (Raft §5.4.1).
    */
   'log-behind',
+  /** In a `refuse` event: a changed `vote` rule denied a vote that the standard rule grants. */
+  'changed-rule',
   /** In a `refuse` event from server logs: the voter sent no reply, because its leader's lease had not expired. */
   'ignored',
   /** In an `answer` event: the client's request was rejected because another node is the leader. */
@@ -44,7 +46,7 @@ export interface VoteLogComparison {
 /** The machine-readable fields that accompany the human-readable reason for a replica's action. */
 export interface MachineReadableReason {
   readonly reasonCode?: ReasonCode;
-  /** The log positions that the voter compared. Present only if the candidate's log is behind. */
+  /** The log positions that the voter compared. Present only if that comparison denied the vote. */
   readonly logs?: VoteLogComparison;
 }
 

@@ -1,4 +1,5 @@
 /** Merges and validates protocol options from profiles, scenarios and the command line. */
+import { listChangeableRules } from '../consensus/changed-rules/catalog.ts';
 import { withoutUndefined } from '../consensus/log-options.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import {
@@ -57,7 +58,11 @@ export function splitOptionsByProtocolSupport<Options extends object>(
 ): { readonly known: Options; readonly foreign: object } {
   const { forms } = getProtocol(protocol).options;
   const fields = Object.entries(options);
-  const has = ([name]: [string, unknown]): boolean => Object.hasOwn(forms, name);
+  const rules: readonly string[] = listChangeableRules(protocol);
+  const has = ([name, value]: [string, unknown]): boolean =>
+    name === 'rules'
+      ? Object.keys(value ?? {}).every((rule) => rules.includes(rule))
+      : Object.hasOwn(forms, name);
   return {
     known: Object.fromEntries(fields.filter(has)) as Options,
     foreign: Object.fromEntries(fields.filter((field) => !has(field))),

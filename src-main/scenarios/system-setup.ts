@@ -1,4 +1,5 @@
 /** Prepares a run of a system other than the lab's own nodes: finds its program, and adapts the options to it. */
+import { readChangedRules } from '../consensus/changed-rules/changed-rules.ts';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS } from '../consensus/raft/behaviour-options.ts';
 import type { UserProgram } from '../node/node-messages.ts';
@@ -69,6 +70,10 @@ export function adaptToSystem(
   nodes: number,
 ): ProtocolOptions {
   const { name, profile, settableOptions, adaptOptions } = system;
+  if (system !== getSystem(undefined) && readChangedRules(requested) !== undefined)
+    throw new FileError(
+      `A changed rule runs only on the lab's own nodes, not on ${name}. Remove the rule or the system.`,
+    );
   if (adaptOptions === undefined) return requested;
   if (protocol !== 'raft')
     throw new FileError(`${name} implements Raft, so it cannot run ${getProtocolName(protocol)}.`);

@@ -62,7 +62,12 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   exercises: ['exercises/model'],
   scenarios: ['scenarios/given-logs'],
   runtime: ['runtime/error-message.ts', 'runtime/quantile.ts'],
-  consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts', 'consensus/kv/command.ts'],
+  consensus: [
+    'consensus/members.ts',
+    'consensus/unsupported-commands.ts',
+    'consensus/kv/command.ts',
+    'consensus/changed-rules',
+  ],
 };
 
 /**
@@ -161,6 +166,7 @@ const belowApi = [
   main('runtime/quantile.ts'),
   main('consensus'),
   main('consensus/members.ts'),
+  main('consensus/changed-rules'),
 ];
 
 export const layers: readonly Layer[] = [
@@ -169,11 +175,12 @@ export const layers: readonly Layer[] = [
     path: main(file),
     mayImport: [main('consensus')],
     typesOnlyFrom: [main('consensus')],
-    packages: [],
+    packages: file === 'consensus/changed-rules' ? ['jsep'] : [],
   })),
   {
     path: main('trace/model'),
     mayImport: [
+      main('consensus/changed-rules'),
       main('runtime/quantile.ts'),
       main('text'),
       main('consensus'),
@@ -191,6 +198,7 @@ export const layers: readonly Layer[] = [
       main('trace/model'),
       main('text'),
       main('consensus'),
+      main('consensus/changed-rules'),
       main('consensus/members.ts'),
       main('consensus/kv/command.ts'),
     ],
@@ -205,6 +213,7 @@ export const layers: readonly Layer[] = [
       main('runtime/quantile.ts'),
       main('text'),
       main('consensus'),
+      main('consensus/changed-rules'),
       main('consensus/members.ts'),
       main('consensus/kv/command.ts'),
     ],

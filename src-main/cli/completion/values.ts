@@ -48,6 +48,10 @@ export const VALUE_SOURCES: Readonly<Record<string, ValueSource>> = {
   '--profile': async () => (await import('../../scenarios/profile.ts')).listProfileNames(),
   '--option': async () =>
     (await import('../../scenarios/options-schema.ts')).OPTION_NAMES.map((name) => `${name}=`),
+  '--rule': async () =>
+    (await import('../../consensus/changed-rules/catalog.ts')).CHANGEABLE_RULE_NAMES.map(
+      (name) => `${name}=`,
+    ),
   '--bug': async () => (await import('../../node/planted-bugs.ts')).BUG_CHOICES,
   'simulate --bug': async () => (await import('../../simulation/schedule/bias.ts')).SIMULATED_BUGS,
   'run --keep': ['all', 'windows'],

@@ -15,13 +15,19 @@ export function collect(value: string, earlier: readonly string[] = []): string[
   return [...earlier, value];
 }
 
-/** Adds `--option` to a command. `what` is a short description of its effect, for the help text. */
+/** Adds `--option` and `--rule` to a command. `what` is a short description of its effect, for the help text. */
 export function addProtocolOptionFlag(command: LabCommand, what: string): LabCommand {
-  return command.option(
-    '--option <name=value>',
-    `${what}, such as preVote=true or electionTimeoutMs.min=150; may be repeated`,
-    collect,
-  );
+  return command
+    .option(
+      '--option <name=value>',
+      `${what}, such as preVote=true or electionTimeoutMs.min=150; may be repeated`,
+      collect,
+    )
+    .option(
+      '--rule <name=expression>',
+      'replace a decision of the protocol with your own rule, such as "commit=true"; may be repeated',
+      collect,
+    );
 }
 
 /** Adds `--bin` and its companions. Call it after the command's own arguments, because it takes the remaining words. */

@@ -33,17 +33,16 @@ import {
   printNotice,
   printWarning,
 } from '../output.ts';
-import { parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
+import { parseProtocolFlag, readOptionFlags, type OptionFlags } from '../run/option-flag.ts';
 import type { InputFlags } from '../traces/import-files.ts';
 import { formatWhatIf } from './format-what-if.ts';
 import { modelInputs } from './what-if-inputs.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { EARLIER_ANSWER } from '../earlier-outputs.ts';
 
-interface WhatIfFlags extends InputFlags {
+interface WhatIfFlags extends InputFlags, OptionFlags {
   incident?: string;
   timers?: string;
-  option?: string[];
   nodes?: string;
   profile?: string;
   protocol?: string;
@@ -158,10 +157,10 @@ function reportFailure(error: unknown, { json }: WhatIfFlags): number {
   return 1;
 }
 
-function readChange({ option, nodes, profile, protocol }: WhatIfFlags): ClusterChange | undefined {
-  if ((option ?? nodes ?? profile ?? protocol) === undefined) return undefined;
+function readChange({ option, rule, nodes, profile, protocol }: WhatIfFlags): ClusterChange | undefined {
+  if ((option ?? rule ?? nodes ?? profile ?? protocol) === undefined) return undefined;
   return {
-    options: readOptionFlags(option),
+    options: readOptionFlags({ option, rule }),
     nodes: parseOptional('--nodes', nodes, NODES_MIN, NODES_MAX),
     profile: profile && parseChoiceFlag('--profile', listProfileNames(), profile),
     protocol: parseProtocolFlag(protocol),

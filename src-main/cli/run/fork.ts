@@ -39,7 +39,7 @@ import { parseScheduleActions } from '../../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { onInterrupt, runInterruptibly } from '../interruptible.ts';
-import { readOptionFlags, parseEngineFlag } from './option-flag.ts';
+import { type OptionFlags, readOptionFlags, parseEngineFlag } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, printWarning } from '../output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '../../lab/runs/run-location.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
@@ -57,12 +57,11 @@ import { trySummarize } from './try-summarize.ts';
 import type { ForkJson } from '../json/run-json.ts';
 import { assertTraceReplaceable } from '../earlier-outputs.ts';
 
-interface ForkFlags {
+interface ForkFlags extends OptionFlags {
   at: string;
   engine?: string;
   scenario?: string;
   repeat?: boolean;
-  option?: string[];
   trace?: string;
   force?: boolean;
   seed?: string;
@@ -74,7 +73,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
   const atNs = durationNs('--at', flags.at);
   const forNs = flags.for === undefined ? undefined : durationNs('--for', flags.for);
   const seed = flags.seed === undefined ? undefined : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
-  const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
+  const options = (flags.option ?? flags.rule) === undefined ? undefined : readOptionFlags(flags);
   const reaper = new ChildProcessReaper();
   try {
     await assertTraceReplaceable(flags, [file, flags.scenario]);

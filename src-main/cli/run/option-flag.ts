@@ -1,4 +1,4 @@
-/** The `--option name=value` flag, which overrides the protocol options of the profile and the scenario. */
+/** The flags `--option` and `--rule`, which override the protocol options of the profile and the scenario. */
 import { parse } from 'yaml';
 import {
   isProtocolId,
@@ -10,17 +10,28 @@ import {
 import { findOptionsProblem, applyOptionOverrides } from '../../scenarios/options.ts';
 import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../../scenarios/options-schema.ts';
 import { BUG_CHOICES, type PlantedBug } from '../../node/planted-bugs.ts';
+import { readRuleFlags } from './rule-flag.ts';
 import { UsageError } from '../output.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 import { ENGINES, type ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 
+const RULE_PREFIX = 'rules.';
+
+export interface OptionFlags {
+  option?: string[] | undefined;
+  rule?: string[] | undefined;
+}
+
 /**
- * Parses the `--option` flags. Later flags override earlier ones. Throws {@link UsageError} for an unknown
+ * Parses `--option` and `--rule`. Later flags override earlier ones. Throws {@link UsageError} for an unknown
  * name or an invalid value.
  */
-export function readOptionFlags(flags: readonly string[] = []): OptionOverrides {
-  const fields: Record<string, unknown> = {};
-  for (const flag of flags) {
+export function readOptionFlags({ option = [], rule = [] }: OptionFlags): OptionOverrides {
+  // An expression is plain text, in which YAML would give `!` and `: ` other meanings.
+  const isRule = (flag: string): boolean => flag.startsWith(RULE_PREFIX);
+  const rules = [...option.filter(isRule).map((flag) => flag.slice(RULE_PREFIX.length)), ...rule];
+  const fields: Record<string, unknown> = rules.length === 0 ? {} : { rules: readRuleFlags(rules) };
+  for (const flag of option.filter((one) => !isRule(one))) {
     const [name, value] = readFlag(flag);
     const one = nested(name, value);
     const checked = optionsSchema.safeParse(one);
@@ -48,7 +59,8 @@ export function applyOptionFlags(
 ): ProtocolOptions {
   const options = applyOptionOverrides(base, overrides);
   const flaw = findOptionsProblem(protocol, options, voters);
-  if (flaw !== undefined) throw new UsageError(`--option: ${flaw.text}.`);
+  if (flaw !== undefined)
+    throw new UsageError(`${flaw.option === 'rules' ? '--rule' : '--option'}: ${flaw.text}.`);
   return options;
 }
 
@@ -59,7 +71,7 @@ export function applyOptionFlags(
  */
 export function readRandomScheduleOptions(
   protocol: string,
-  flags: readonly string[] = [],
+  flags: OptionFlags,
   voters: readonly number[] = [],
 ): Partial<ProtocolOptions> {
   const { electionTimeoutMs, ...rest } = readOptionFlags(flags);

@@ -8,7 +8,11 @@ import {
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { needsAckTimes } from '../../scenarios/expectations.ts';
 import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
-import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
+import {
+  countMembers,
+  GROUPS_NEED_SIMULATION,
+  RULES_NEED_ONE_GROUP,
+} from '../../scenarios/language/groups.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun, type ScenarioRunPlan } from '../../scenarios/planning/plan-scenario-run.ts';
@@ -31,9 +35,10 @@ import {
   parseEngineFlag,
   parseProtocolFlag,
   readOptionFlags,
+  type OptionFlags,
 } from './option-flag.ts';
 
-export interface RunFlags {
+export interface RunFlags extends OptionFlags {
   engine?: string;
   system?: string;
   protocol?: string;
@@ -43,7 +48,6 @@ export interface RunFlags {
   for?: string;
   trace?: string;
   keepDisks?: string;
-  option?: string[];
   bug?: string;
   traceSizeMax?: string;
   stopAtFinding?: boolean;
@@ -58,7 +62,7 @@ interface RequestedRun {
   readonly group: number | undefined;
   readonly forMs: number | undefined;
   readonly traceBytesMax: number | undefined;
-  /** The options that `--option` sets. */
+  /** The options that `--option` and `--rule` set. */
   readonly overrides: OptionOverrides;
   /** Lines about the installed system, if it is not the lab's own nodes or a user's program. */
   readonly notes: readonly string[];
@@ -104,7 +108,9 @@ export async function planRequestedRun(
   const traceBytesMax = flags.traceSizeMax === undefined ? undefined : readSize(flags.traceSizeMax);
   if (flags.keep !== undefined && flags.keep !== 'all' && flags.keep !== 'windows')
     throw new UsageError(`--keep must be all or windows, not "${flags.keep}".`);
-  const overrides = readOptionFlags(flags.option);
+  const overrides = readOptionFlags(flags);
+  if (groups !== undefined && overrides.rules !== undefined)
+    throw new UsageError(`--rule: ${RULES_NEED_ONE_GROUP}.`);
   const asked = parseBugFlag(flags.bug);
   const scenario = replacePlantedBug(written, asked);
   const system = readSystem(flags.system ?? (program === undefined ? scenario.cluster.system : 'program'));

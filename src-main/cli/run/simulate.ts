@@ -33,7 +33,7 @@ import { shrinkSchedule } from '../../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../../text/time-format.ts';
 import { pluralize, pluralizePlain } from '../../text/words.ts';
-import { readRandomScheduleOptions } from './option-flag.ts';
+import { readRandomScheduleOptions, type OptionFlags } from './option-flag.ts';
 import {
   printWithHints,
   printDetail,
@@ -50,14 +50,13 @@ import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { EARLIER_TRACE } from '../earlier-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
 
-interface SimulateFlags {
+interface SimulateFlags extends OptionFlags {
   schedules?: string;
   firstSeed?: string;
   nodes?: string;
   protocol: string;
   bug?: string;
   workers?: string;
-  option?: string[];
   out?: string;
   replay?: string;
   force?: boolean;
@@ -132,7 +131,7 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
  *
  * @throws UsageError if the flags are invalid or unsafe.
  */
-function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleRequest {
+function requestOf({ protocol, bug, nodes, ...flags }: SimulateFlags): ScheduleRequest {
   const id = parseProtocolId(protocol);
   const bugs = listSimulatedBugs(id);
   if (isQuiescenceBug(bug))
@@ -146,11 +145,7 @@ function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleReq
     protocol: id,
     ...(count !== undefined && { nodes: count }),
     ...(bug !== undefined && { bug }),
-    options: readRandomScheduleOptions(
-      protocol,
-      option,
-      count === undefined ? RANDOM_CLUSTER_SIZES : [count],
-    ),
+    options: readRandomScheduleOptions(protocol, flags, count === undefined ? RANDOM_CLUSTER_SIZES : [count]),
   };
 }
 

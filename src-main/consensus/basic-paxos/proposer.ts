@@ -66,8 +66,14 @@ export function proposeNextCommand(basic: BasicPaxosState): void {
   basic.rules.persistOwnBallot(basic, slot, ballot);
 }
 
+/** Repeats an unanswered request. A changed rule would refuse the same ballot again, so a higher one is tried instead. */
+export function repeatRequest(basic: BasicPaxosState, attempt: BallotAttempt): void {
+  if (attempt.isRefused) end(basic, 'the changed rule refused this ballot');
+  else sendPrepareOrAccept(basic, attempt);
+}
+
 /** Sends the current phase's request (Prepare or Accept) to every acceptor that has not replied yet. */
-export function sendPrepareOrAccept(basic: BasicPaxosState, attempt: BallotAttempt): void {
+function sendPrepareOrAccept(basic: BasicPaxosState, attempt: BallotAttempt): void {
   const { id: from, configuration, options, log, out } = basic;
   const { slot, ballot: term, value, promises, accepted } = attempt;
   attempt.askedAt = basic.now;
@@ -143,7 +149,7 @@ function explainValueChoice(
   safe: AcceptedEntry | undefined,
 ): TransitionReason {
   if (safe === undefined) {
-    // With a planted bug, the proposer may not have asked, or may have ignored a report.
+    // With a planted bug or a changed rule, the proposer may not have asked, or may have ignored a report.
     if (!rules.sendsPrepare || [...promises.values()].some((entry) => entry !== null))
       return { reason: 'its own value', reasonCode: 'own-value' };
     const asked = [...promises.keys()].sort().join(', ');
@@ -187,6 +193,7 @@ export function handleReject(basic: BasicPaxosState, { from, term, body }: Rejec
   if (attempt?.ballot !== term) return;
   const { what, promised, reason } = body;
   basic.seen = Math.max(basic.seen, promised);
+  if (body.byRule) attempt.isRefused = true;
   if (promised > term)
     backOff(
       basic,

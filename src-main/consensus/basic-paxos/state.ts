@@ -35,6 +35,8 @@ export interface BallotAttempt {
   readonly accepted: Set<NodeId>;
   /** When requests were last sent to the acceptors that have not replied. */
   askedAt: Milliseconds;
+  /** Set once an acceptor's changed rule has refused this ballot. */
+  isRefused?: true;
 }
 
 /** A client command that is not yet known to be chosen. */

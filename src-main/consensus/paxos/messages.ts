@@ -69,6 +69,8 @@ interface RejectBody {
   /** The highest ballot that the sender has promised. */
   readonly promised: Term;
   readonly reason: string;
+  /** Set if a changed rule refused a ballot that is not lower than the promise. */
+  readonly byRule?: true;
 }
 
 interface HeartbeatBody {

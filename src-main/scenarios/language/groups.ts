@@ -13,6 +13,8 @@ export const NODE_LIMITS = `a cluster has ${NODES_MIN} to ${NODES_MAX} nodes, or
 
 /** Explains why a scenario with many groups cannot run on real processes or on another system. */
 export const GROUPS_NEED_SIMULATION = "many Raft groups run only in the simulation of the lab's own nodes";
+export const RULES_NEED_ONE_GROUP =
+  'a changed rule needs a cluster with one group; remove the rule or "groups"';
 export const GROUPS_NEED_RAFT = 'many groups are implemented only for Raft';
 
 export const GROUP_FIELDS = {

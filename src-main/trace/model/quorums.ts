@@ -1,12 +1,15 @@
 /**
  * Answers whether some nodes are a quorum. Every check, outage and explanation counts with these functions. The replicas
- * have their own computation and share no code with this one, so that a check can catch a replica that miscounts.
+ * count with their own code, so that a check can catch a replica that miscounts.
  */
+import type { QuorumRuleName } from '../../consensus/changed-rules/catalog.ts';
+import { compileRules, readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
 /** How many voters a decision needs. Only this module reads the field. */
 export interface QuorumRule {
-  readonly size: number | 'majority';
+  /** A list gives the size for each number of voters, starting with none. */
+  readonly size: number | 'majority' | readonly number[];
 }
 
 /** The quorums of a run. They never change while it runs. */
@@ -34,13 +37,24 @@ export interface QuorumCount {
   readonly sets: readonly (VoterSet & { readonly counted: readonly NodeId[] })[];
 }
 
+/** A changed rule is evaluated for sets of up to this many voters. */
+const VOTERS_MAX = 99;
+
 export const MAJORITY: QuorumRule = { size: 'majority' };
 export const MAJORITY_QUORUMS: Quorums = { elect: MAJORITY, commit: MAJORITY };
 
-/** Reads the quorums from a run's options. A size that is missing, invalid or 0 means a majority. */
+/** Reads the quorums from a run's options and changed rules. A size that is missing, invalid or 0 means a majority. */
 export function readQuorums(options: object): Quorums {
   const { quorums } = options as { quorums?: { prepare?: unknown; accept?: unknown } | null };
-  return { elect: readRule(quorums?.prepare), commit: readRule(quorums?.accept) };
+  const changed = compileRules(readChangedRules(options));
+  const tabulate = (...names: QuorumRuleName[]): QuorumRule | undefined => {
+    const size = names.map((name) => changed[name]).find((one) => one !== undefined);
+    return size && { size: Array.from({ length: VOTERS_MAX + 1 }, (_, voters) => size([voters])) };
+  };
+  return {
+    elect: tabulate('votesNeeded', 'promisesNeeded') ?? readRule(quorums?.prepare),
+    commit: tabulate('copiesNeeded', 'acceptsNeeded') ?? readRule(quorums?.accept),
+  };
 }
 
 function readRule(size: unknown): QuorumRule {
@@ -49,7 +63,8 @@ function readRule(size: unknown): QuorumRule {
 
 /** Returns how many voters of a set of this size are a quorum. */
 export function getQuorumSize(voters: number, { size }: QuorumRule): number {
-  return size === 'majority' ? Math.floor(voters / 2) + 1 : size;
+  if (size === 'majority') return Math.floor(voters / 2) + 1;
+  return typeof size === 'number' ? size : (size[voters] ?? voters);
 }
 
 /** Returns how many voters can be missing while the others can still elect a leader and commit. */

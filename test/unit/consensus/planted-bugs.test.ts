@@ -23,7 +23,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     sound: SOUND_RAFT,
     rulesWith: raft.createDecisionLogicWithBug as Planted['rulesWith'],
     broken: {
-      'commit-old-term': 'mayCommit',
+      'commit-old-term': 'findCommittable',
       'vote-not-durable': 'sendVoteReply',
       'step-down-clears-vote': 'stepDownInTerm',
       'append-truncates-match': 'firstNew',
@@ -36,7 +36,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
       'ack-before-durable': 'sendAppendReply',
       'wiped-node-rejoins': 'isOwnDisk',
       'longest-log-wins': 'checkElectionRestriction',
-      'no-log-check': 'matchesPrevious',
+      'no-log-check': 'checkPrevious',
       'term-not-durable': 'restoreTerm',
       'skips-joint-consensus': 'firstConfiguration',
       'denied-vote-resets-timer': 'voteResetsTimer',

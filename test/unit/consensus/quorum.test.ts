@@ -121,7 +121,7 @@ describe('quorums', () => {
               NODES.filter((node) => valueOf(node) >= value),
             );
           const best = Math.max(...[0, ...values].filter(reached));
-          expect(getHighestValueReachedByQuorum(configuration, valueOf)).toBe(best);
+          expect(getHighestValueReachedByQuorum(configuration, valueOf, majoritySize)).toBe(best);
         },
       ),
     );
@@ -145,8 +145,8 @@ describe('quorums', () => {
             : isQuorumOf(configuration, possible)
               ? 'pending'
               : 'lost';
-          expect(getElectionResult(configuration, votes)).toBe(expected);
-          const { votes: scarcest, needed } = tallyVotes(configuration, votes);
+          expect(getElectionResult(configuration, votes, majoritySize)).toBe(expected);
+          const { votes: scarcest, needed } = tallyVotes(configuration, votes, majoritySize);
           expect(scarcest >= needed).toBe(expected === 'won');
         },
       ),

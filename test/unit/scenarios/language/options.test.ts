@@ -16,7 +16,10 @@ const paper = readProfile('raft-paper').options;
 
 describe('options from a profile, a scenario and the command line', () => {
   it('cover every option of every protocol', () => {
-    const all = Object.values(PROTOCOLS).flatMap(({ options }) => Object.keys(options.defaults));
+    const all = Object.values(PROTOCOLS).flatMap(({ options }) => [
+      ...Object.keys(options.defaults),
+      'rules',
+    ]);
     expect(Object.keys(optionsSchema.shape).sort()).toEqual([...new Set(all)].sort());
   });
 
@@ -24,10 +27,10 @@ describe('options from a profile, a scenario and the command line', () => {
     expect(findOptionsProblem('raft', applyOptionOverrides(paper, { windowSlots: 8 }))?.text).toBe(
       'windowSlots is not an option of Raft',
     );
-    expect(() => readRandomScheduleOptions('paxos', ['preVote=true'])).toThrow(
+    expect(() => readRandomScheduleOptions('paxos', { option: ['preVote=true'] })).toThrow(
       '--option: preVote is not an option of Paxos.',
     );
-    expect(() => readRandomScheduleOptions('paxos', ['quorums.accept=1'], [5])).toThrow(
+    expect(() => readRandomScheduleOptions('paxos', { option: ['quorums.accept=1'] }, [5])).toThrow(
       'quorums is unsafe: 3 of 5 voters could promise without including any of the 1 that accepted',
     );
   });
@@ -86,13 +89,13 @@ describe('options from a profile, a scenario and the command line', () => {
 describe('--option', () => {
   it('accepts YAML scalars, and dotted names for nested fields', () => {
     const flags = ['preVote=true', 'electionTimeoutMs.min=120', 'electionTimeoutMs.max=240.5', 'reads=log'];
-    expect(readOptionFlags([...flags, 'priorities.n3=-2', 'reads=read-index'])).toEqual({
+    expect(readOptionFlags({ option: [...flags, 'priorities.n3=-2', 'reads=read-index'] })).toEqual({
       preVote: true,
       electionTimeoutMs: { min: 120, max: 240.5 },
       priorities: { n3: -2 },
       reads: 'read-index',
     });
-    expect(readOptionFlags()).toEqual({});
+    expect(readOptionFlags({})).toEqual({});
   });
 
   it.each([
@@ -110,15 +113,15 @@ describe('--option', () => {
     ['heartbeatMs=', /"" is not a valid value/],
     ['heartbeatMs={', /"\{" is not a valid value/],
   ])('%s is rejected with an explanation', (flag, sentence) => {
-    expect(() => readOptionFlags([flag])).toThrow(sentence);
+    expect(() => readOptionFlags({ option: [flag] })).toThrow(sentence);
   });
 
   it('is rejected if the resulting options are unsafe', () => {
-    expect(() => applyOptionFlags('raft', paper, readOptionFlags(['reads=lease']))).toThrow(
+    expect(() => applyOptionFlags('raft', paper, readOptionFlags({ option: ['reads=lease'] }))).toThrow(
       /^--option: reads is set to lease, but checkQuorum is off/,
     );
     expect(
-      applyOptionFlags('raft', paper, readOptionFlags(['reads=lease', 'checkQuorum=true'])),
+      applyOptionFlags('raft', paper, readOptionFlags({ option: ['reads=lease', 'checkQuorum=true'] })),
     ).toHaveProperty('reads', 'lease');
   });
 });
@@ -126,14 +129,14 @@ describe('--option', () => {
 describe('--option when the other options are chosen at random', () => {
   it('returns only the given options', () => {
     const flags = ['preVote=false', 'reads=lease', 'electionTimeoutMs.min=100', 'electionTimeoutMs.max=200'];
-    expect(readRandomScheduleOptions('raft', [...flags, 'priorities.n1=2'])).toEqual({
+    expect(readRandomScheduleOptions('raft', { option: [...flags, 'priorities.n1=2'] })).toEqual({
       preVote: false,
       reads: 'lease',
       electionTimeoutMs: { min: 100, max: 200 },
       priorities: { n1: 2 },
     });
-    expect(readRandomScheduleOptions('raft', ['heartbeatMs=700'])).toEqual({ heartbeatMs: 700 });
-    expect(readRandomScheduleOptions('raft')).toEqual({});
+    expect(readRandomScheduleOptions('raft', { option: ['heartbeatMs=700'] })).toEqual({ heartbeatMs: 700 });
+    expect(readRandomScheduleOptions('raft', {})).toEqual({});
   });
 
   it.each([
@@ -145,7 +148,7 @@ describe('--option when the other options are chosen at random', () => {
     ],
     [['speed=9'], /unknown option "speed"/],
   ])('%s is rejected with an explanation', (flags, sentence) => {
-    expect(() => readRandomScheduleOptions('raft', flags)).toThrow(sentence);
+    expect(() => readRandomScheduleOptions('raft', { option: flags })).toThrow(sentence);
   });
 });
 
