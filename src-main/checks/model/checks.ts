@@ -34,6 +34,7 @@ import { explainCoverageGap, describeMissingEvidence } from './rule-needs.ts';
 import { groupHandlers, type Handler } from './rule-handlers.ts';
 import type { ProtocolSettings, InvariantRule, RuleContext } from './rule.ts';
 import type { StaleReadStatistics } from './staleness.ts';
+import { listSuspendedChecks } from './suspended-checks.ts';
 
 interface InvariantCheckerOptions {
   readonly facts: ProtocolSettings;
@@ -103,6 +104,7 @@ export class InvariantChecker {
     this.#liveness = new LivenessRule(this.#watch);
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
+    for (const { id } of listSuspendedChecks(facts.changedRules)) wanted.delete(id);
     const protocol = INVARIANT_SETS_BY_PROTOCOL[facts.protocol ?? 'raft'];
     const { cluster, sequence, created, versions, forced, outside, coverage, findings } = this.#watch;
     const common = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness];
