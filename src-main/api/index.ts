@@ -146,6 +146,7 @@ export * from '../experiments/questions/question.ts';
 export * from '../experiments/questions/question-options.ts';
 export { QUESTION_SETUP_LIMITS } from '../experiments/questions/validate-question.ts';
 export * from '../experiments/questions/write-question-file.ts';
+export * from '../experiments/questions/write-rules-experiment.ts';
 export * from '../experiments/model/choose-statistic.ts';
 export * from '../experiments/model/figure-choice.ts';
 export * from '../experiments/model/trial-events.ts';

@@ -240,7 +240,14 @@ export const layers: readonly Layer[] = [
   },
   {
     path: main('experiments/questions'),
-    mayImport: [main('experiments/model'), main('experiments/statistics'), main('text')],
+    mayImport: [
+      main('experiments/model'),
+      main('experiments/statistics'),
+      main('text'),
+      main('consensus'),
+      main('consensus/changed-rules'),
+    ],
+    typesOnlyFrom: [main('consensus')],
     packages: [],
   },
   { path: main('exercises/model'), mayImport: [main('trace/model'), main('text')], packages: ['zod'] },

@@ -52,6 +52,7 @@ export function explainAbsentValue(
   if (readings[getUndefinedMarker(measure)])
     return 'the measure is not defined for this number of Raft groups';
   const kind = getOperationKind(measure);
+  if (measure === 'election' && readings['leaderChanges'] === null) return 'no leader was elected';
   if (kind === undefined) return REASONS.find(([, ...ids]) => ids.some((id) => id === measure))?.[0];
   return `no ${kind} was due in the measured time`;
 }

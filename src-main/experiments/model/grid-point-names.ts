@@ -59,6 +59,8 @@ export function describeGridPoint({ labels }: Labelled): string {
     const title = formatParameterValue(name, value);
     const isAmount = /^\d/.test(title);
     if (name === 'range' && isAmount) words.push(`the range ${title}`);
+    else if (name === 'rule' && (title === 'standard' || title === 'changed'))
+      words.push(`the ${title} rule`);
     else if (isClause(name, value)) words.push(`"${title}"`);
     else if (title === 'on' || title === 'off')
       assignments.push(`${name.replace('preVote', 'PreVote')} ${title}`);

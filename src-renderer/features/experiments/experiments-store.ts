@@ -168,11 +168,14 @@ export const useExperimentsStore = makeStoreAppWide(
     }
     const start = (request: StartRequest, figure?: FigureChoice): Promise<void> =>
       whileStarting(() => begin(request, figure));
-    /** Stores the file of a question, runs it in the simulation, and shows its results below the form. */
-    const startQuestion = ({ file, text, figure }: QuestionFile): Promise<void> =>
+    /** Stores a generated file and runs it in the simulation. With `isAnswer`, its results are shown below the form. */
+    const startFile = (
+      { file, text, figure }: Pick<QuestionFile, 'file' | 'text' | 'figure'>,
+      isAnswer = false,
+    ): Promise<void> =>
       whileStarting(async () => {
         const { name, trials } = await add(file, text);
-        await begin({ name, engine: 'simulation', trials }, figure, true);
+        await begin({ name, engine: 'simulation', trials }, figure, isAnswer);
       });
     /** Runs the file of simulated results again. If that file has changed, the text that ran is stored as a new one. */
     const repeatOnProcesses = (
@@ -241,7 +244,7 @@ export const useExperimentsStore = makeStoreAppWide(
       addFile,
       storeFile,
       start,
-      startQuestion,
+      startFile,
       repeatOnProcesses,
       startPreset,
       compareTimeouts,

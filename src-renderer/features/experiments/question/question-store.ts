@@ -30,7 +30,7 @@ export const useQuestionStore = makeStoreAppWide(
     }
 
     async function run(): Promise<void> {
-      if (file.value !== null && experiments.obstacle === null) await experiments.startQuestion(file.value);
+      if (file.value !== null && experiments.obstacle === null) await experiments.startFile(file.value, true);
     }
     async function showFile(): Promise<void> {
       const stored = file.value && (await experiments.storeFile(file.value));
