@@ -6,6 +6,7 @@ export type * from './demonstration.ts';
 export type * from './end-state.ts';
 export * from './exercise-types.ts';
 export type * from './gallery-types.ts';
+export type * from './rule-answer.ts';
 export * from './limits.ts';
 export type * from './replay-page.ts';
 export * from './stage-types.ts';

@@ -19,8 +19,12 @@ type Item = { readonly action: ScheduleAction } | { readonly operation: Operatio
 
 const RUNS_MAX = 600;
 
-export function shrinkSchedule(schedule: Schedule, finding: SimulationViolation): ShrinkResult {
-  const search = new Search(schedule, finding);
+export function shrinkSchedule(
+  schedule: Schedule,
+  finding: SimulationViolation,
+  runsMax = RUNS_MAX,
+): ShrinkResult {
+  const search = new Search(schedule, finding, runsMax);
   for (;;) {
     const before = search.size;
     search.shorten();
@@ -36,8 +40,10 @@ class Search {
   schedule: Schedule;
   finding: SimulationViolation;
   runs = 0;
+  readonly #runsMax: number;
 
-  constructor(schedule: Schedule, finding: SimulationViolation) {
+  constructor(schedule: Schedule, finding: SimulationViolation, runsMax: number) {
+    this.#runsMax = runsMax;
     this.schedule = schedule;
     this.finding = finding;
   }
@@ -47,7 +53,7 @@ class Search {
   }
 
   get isOverBudget(): boolean {
-    return this.runs >= RUNS_MAX;
+    return this.runs >= this.#runsMax;
   }
 
   /** Removes everything after the violation, which cannot have caused it. */

@@ -22,6 +22,7 @@ export interface JsonOutputs {
   /** `--from-stage` and `--stage` print the same fields. */
   'test --stages': run.StagesJson;
   simulate: run.SimulationReport;
+  'simulate --rule': run.RuleSearchJson;
   /** A fork of a `simulate` schedule in the simulation lacks most of the fields of `run`. */
   fork: run.ForkJson;
   scenarios: run.ScenarioListJson;

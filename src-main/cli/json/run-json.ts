@@ -1,4 +1,6 @@
 /** The JSON output of the commands that run a cluster. */
+import type { TriedRuns } from '../../api/rule-answer.ts';
+import type { HarmKind } from '../../checks/model/harms.ts';
 import type { LostCampaign } from '../../explain/elections/load-lost-campaigns.ts';
 import type { FateFields } from '../../formats/model/incidents.ts';
 import type { StageResult } from '../../lab/programs/run-stages.ts';
@@ -39,6 +41,39 @@ export interface SimulationReport {
   readonly traceHash: string;
   /** Present if `--replay` found no violation in a schedule from another version of Quorum Lab. A sentence that says so. */
   readonly otherVersion?: string;
+}
+
+export interface RuleSearchJson {
+  readonly protocol: string;
+  /** The expression of each rule, by its name. */
+  readonly rules: Readonly<Record<string, string>>;
+  /** Null if no harm was found, which is no proof that there is none. */
+  readonly harm: HarmJson | null;
+  /** A harm that needs a membership change, if `harm` is null. It does not change the exit code. */
+  readonly membershipHarm: HarmJson | null;
+  /** The number of `walks`, `scenarios` and `schedules` that ran. */
+  readonly tried: TriedRuns;
+  /** Other sentences about rules for which no harm was found. */
+  readonly remarks: readonly string[];
+}
+
+export interface HarmJson {
+  readonly kind: HarmKind;
+  /** The harm in one sentence. */
+  readonly text: string;
+  readonly nodes: number;
+  /** The number of messages that were delivered up to the harm. */
+  readonly messages: number;
+  /** Empty if a timeout prevents progress. `difference` is the sentence in which the two rules first decide differently. */
+  readonly steps: readonly { readonly text: string; readonly difference: string | null }[];
+  /** How the run ends. */
+  readonly outcome: string;
+  /** How the same steps end with the standard rules. */
+  readonly standardOutcome: string;
+  /** The path of the file that shows the harm. */
+  readonly scenario: string;
+  /** What that file is. Only a harm that needs a random schedule has `schedule`. */
+  readonly format: 'scenario' | 'schedule';
 }
 
 export interface ScheduleViolation {

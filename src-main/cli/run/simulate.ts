@@ -1,4 +1,6 @@
 /** `quorum-lab simulate`: runs randomly generated fault schedules in virtual time to find rule violations. */
+import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
+import { replaceRules } from '../../lab/changed-rules/counterexample.ts';
 import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { isProtocolId, parseProtocolId, PROTOCOLS } from '../../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
@@ -33,7 +35,7 @@ import { shrinkSchedule } from '../../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../../text/time-format.ts';
 import { pluralize, pluralizePlain } from '../../text/words.ts';
-import { readRandomScheduleOptions, type OptionFlags } from './option-flag.ts';
+import { readOptionFlags, readRandomScheduleOptions, type OptionFlags } from './option-flag.ts';
 import {
   printWithHints,
   printDetail,
@@ -66,12 +68,15 @@ interface SimulateFlags extends OptionFlags {
 /** The command stops after this many violations, because more would add little. */
 const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
+const SEED_MAX = 2 ** 48;
 
 export async function simulate(flags: SimulateFlags): Promise<number> {
   if (!isProtocolId(flags.protocol))
     throw new UsageError(
       `Unknown protocol "${flags.protocol}". ${suggestOrList(flags.protocol, Object.keys(PROTOCOLS), 'protocols')}`,
     );
+  const { rules } = readOptionFlags(flags);
+  if (rules !== undefined) return tryRules(flags, rules);
   const place = placeOf(flags);
   const report =
     flags.replay === undefined
@@ -83,10 +88,29 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
   return report.violations.length === 0 ? 0 : 1;
 }
 
+async function tryRules(flags: SimulateFlags, rules: ChangedRules): Promise<number> {
+  const unused = (['bug', 'replay', 'workers'] as const).find((name) => flags[name] !== undefined);
+  if (unused !== undefined)
+    throw new UsageError(`--rule cannot be combined with --${unused}. Remove one of them.`);
+  const protocol = parseProtocolId(flags.protocol);
+  const { nodes, options } = requestOf(flags);
+  const { schedules, firstSeed } = flags;
+  const request = {
+    protocol,
+    rules,
+    nodes,
+    options: replaceRules(options ?? {}),
+    schedules:
+      schedules === undefined ? undefined : parseIntegerFlag('--schedules', schedules, 1, SCHEDULES_MAX),
+    seed: firstSeed === undefined ? undefined : parseIntegerFlag('--first-seed', firstSeed, 0, SEED_MAX),
+  };
+  return (await import('./simulate-rules.ts')).simulateRules(request, flags);
+}
+
 async function runRandomSchedules(flags: SimulateFlags, place: TraceLocation): Promise<SimulationReport> {
   const request = requestOf(flags);
   const schedules = parseIntegerFlag('--schedules', flags.schedules ?? '1000', 1, SCHEDULES_MAX);
-  const firstSeed = parseIntegerFlag('--first-seed', flags.firstSeed ?? '1', 0, 2 ** 48);
+  const firstSeed = parseIntegerFlag('--first-seed', flags.firstSeed ?? '1', 0, SEED_MAX);
   const workers = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const violationsMax = request.bug === undefined ? VIOLATIONS_MAX : 1;
   const result = await runCampaign(

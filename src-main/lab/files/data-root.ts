@@ -26,6 +26,8 @@ export interface DataRoot {
   experiments: string;
   /** The folder for the results of the stages, with a subfolder per program. Created on first use. */
   stages: string;
+  /** The folder for the scenarios that break a changed rule. Created on first use. */
+  counterexamples: string;
   /** The cache for the list of runs: external traces, titles and summaries. */
   catalogueFile: string;
   settingsFile: string;
@@ -47,6 +49,7 @@ export function openDataRoot(): DataRoot {
     logs: path.join(folder, 'logs'),
     experiments: path.join(folder, 'experiments'),
     stages: path.join(folder, 'stages'),
+    counterexamples: path.join(folder, 'counterexamples'),
     catalogueFile: path.join(folder, 'catalogue.json'),
     settingsFile: path.join(folder, 'settings.json'),
     courseFile: path.join(folder, 'course.yaml'),

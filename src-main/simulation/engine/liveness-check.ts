@@ -24,6 +24,8 @@ const IDLE_RATE_MAX = 1.1;
 const IDLE_MESSAGES_SLACK = 2;
 
 export class LivenessCheck {
+  /** True if the check failed because no write committed in time. */
+  hasMissedCommit = false;
   readonly #simulation: Simulation;
   readonly #plan: LivenessCheckPhase;
   /** The client that gives the cluster something to commit. */
@@ -134,6 +136,7 @@ export class LivenessCheck {
     });
     this.#probe.start();
     const isMet = yield* this.#wait(commitWithinNs, () => this.#acknowledged > 0);
+    this.hasMissedCommit = !isMet;
     return isMet ? undefined : `no commit within ${formatMs(commitWithinNs)}`;
   }
 

@@ -107,7 +107,7 @@ describe('the option rules', () => {
   it('refuses what cannot run', () => {
     const { raft, paxos } = PROTOCOLS;
     expect(raft.options.flaw({ ...raft.options.defaults, rules: { accept: 'true' } })).toMatch(
-      /^rules.accept is not a rule of this protocol/,
+      /^rules.accept is not a rule of Raft, but of Paxos/,
     );
     expect(
       raft.options.flaw({ ...raft.options.defaults, electionTimer: 'ticks', rules: { timeout: '200' } }),

@@ -1,0 +1,130 @@
+/** `quorum-lab simulate --rule`: tries to break changed rules. */
+import { hash } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import type { Harm, RuleAnswer, TriedRuns } from '../../api/rule-answer.ts';
+import {
+  describeMembershipHarm,
+  describeNoHarm,
+  describeTried,
+  NO_HARM_HEADLINE,
+} from '../../explain/changed-rules/describe-answer.ts';
+import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import type { RuleSearchRequest } from '../../lab/changed-rules/counterexample.ts';
+import { searchForHarm } from '../../lab/changed-rules/search-for-harm.ts';
+import { openDataRoot } from '../../lab/files/data-root.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
+import { isInteractive } from '../colour.ts';
+import { runInterruptibly } from '../interruptible.ts';
+import type { HarmJson } from '../json/run-json.ts';
+import { printJson, printNotice, printWithHints, showStatus, UsageError } from '../output.ts';
+
+interface OutputFlags {
+  readonly out?: string | undefined;
+  readonly force?: boolean | undefined;
+  readonly json?: boolean | undefined;
+}
+
+const EXIT_INTERRUPTED = 130;
+/** Starts the line on which the two rules first decide differently. */
+const MARK = '→';
+
+export async function simulateRules(request: RuleSearchRequest, flags: OutputFlags): Promise<number> {
+  const answer = await searchInterruptibly(request);
+  if (answer === undefined) return EXIT_INTERRUPTED;
+  const { protocol, rules } = request;
+  const { tried, remarks } = answer;
+  const harm = answer.harm && saveHarm(answer.harm, flags);
+  const membershipHarm = answer.membershipHarm && saveHarm(answer.membershipHarm, flags);
+  if (flags.json) printJson<'simulate --rule'>({ protocol, rules, harm, membershipHarm, tried, remarks });
+  else {
+    const saved = harm ?? membershipHarm;
+    const lines = answer.harm ? describeHarm(answer.harm) : describeOtherwise(answer);
+    printWithHints({
+      text: [
+        ...lines,
+        ...(saved ? ['', `${saved.format === 'scenario' ? 'Scenario' : 'Schedule'}: ${saved.scenario}`] : []),
+      ].join('\n'),
+      hints: saved ? [offerRun(saved)] : [],
+    });
+  }
+  return harm === null ? 0 : 1;
+}
+
+function searchInterruptibly(request: RuleSearchRequest): Promise<RuleAnswer | undefined> {
+  let tried: TriedRuns | undefined;
+  return runInterruptibly(async (signal) => {
+    try {
+      return await searchForHarm(request, {
+        signal,
+        onProgress(progress) {
+          tried = progress.tried;
+          if (isInteractive(process.stderr)) showStatus(`Tried ${describeTried(tried)}.`);
+        },
+      });
+    } catch (error) {
+      if (!signal.aborted) throw error;
+      printNotice(
+        `The search was cancelled${tried ? ` after ${describeTried(tried)}` : ''}, so it has no answer.`,
+      );
+      return undefined;
+    }
+  });
+}
+
+function saveHarm(
+  { kind, headline, nodes, messages, changed, standard }: Harm,
+  { out, force }: OutputFlags,
+): HarmJson {
+  const { format, text } = changed.file;
+  const folder = path.resolve(out ?? openDataRoot().counterexamples);
+  const name = `${kind}-${hash('sha256', text).slice(0, 8)}`;
+  const file = path.join(folder, format === 'scenario' ? `${name}.yaml` : `${name}.schedule.json`);
+  try {
+    mkdirSync(folder, { recursive: true });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new UsageError(`Cannot create the folder ${folder} (${code}). Choose a writable one with --out.`, {
+      cause: error,
+    });
+  }
+  assertReplaceable({ file, force, text });
+  saveFinishedText(file, text);
+  const steps = changed.steps.map(({ text: step, difference }) => ({
+    text: step,
+    difference: difference ?? null,
+  }));
+  const outcomes = { outcome: changed.outcome, standardOutcome: standard.outcome };
+  return { kind, text: `${headline}.`, nodes, messages, steps, ...outcomes, scenario: file, format };
+}
+
+function describeHarm({ headline, needs, changed, standard }: Harm): string[] {
+  const steps = changed.steps.map(({ text, difference }, at) => {
+    const lines =
+      difference === undefined ? text : text.replace(difference, (marked) => `\n${MARK} ${marked}\n`);
+    return `${at + 1}. ${lines.trim().replaceAll(/ ?\n ?/g, '\n   ')}`;
+  });
+  return [
+    `${headline}. ${needs}`,
+    '',
+    ...steps,
+    ...(steps.length === 0 ? [] : ['']),
+    `With your rule:         ${changed.outcome}`,
+    `With the standard rule: ${standard.outcome}`,
+  ];
+}
+
+function describeOtherwise({ tried, remarks, membershipHarm }: RuleAnswer): string[] {
+  return [
+    `${NO_HARM_HEADLINE}. ${describeNoHarm(tried)}`,
+    ...remarks,
+    ...(membershipHarm ? ['', describeMembershipHarm(membershipHarm)] : []),
+  ];
+}
+
+function offerRun({ format, scenario }: HarmJson): string {
+  return format === 'scenario'
+    ? `To run it on real nodes: ${formatCliCommand(`run "${scenario}"`)}`
+    : `To record its trace: ${formatCliCommand(`simulate --replay "${scenario}"`)}`;
+}

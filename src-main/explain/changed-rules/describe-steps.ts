@@ -1,0 +1,272 @@
+/** Tells a run as a few numbered steps, in each of which one candidate, leader or proposer acts. */
+import type { HarmStep } from '../../api/index.ts';
+import type { LogIndex, NodeId } from '../../consensus/replica.ts';
+import { formatList } from '../../text/words.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { Decision, DecisionOf, Value } from './decisions.ts';
+import { describeLogEnd, type Difference } from './describe-difference.ts';
+
+/** A decision, or the place at which the two rules first differ. */
+type Item =
+  | Decision
+  | (Pick<Decision, 'owner' | 'node' | 'term' | 'atNs'> & Difference & { readonly kind: 'difference' });
+/** The value that was first committed at each index, and the node that committed it. */
+type Commits = Map<LogIndex, { readonly value: Value; readonly node: NodeId }>;
+
+export interface Story {
+  readonly decisions: readonly Decision[];
+  readonly difference: Difference | undefined;
+  /** From this time on, progress is due, so attempts that fail are part of the story. */
+  readonly stableNs: Nanoseconds;
+}
+
+/** A longer story keeps its marked step and its end. */
+const STEPS_MAX = 8;
+/** A longer list of values is shortened. */
+const VALUES_MAX = 4;
+
+export function describeSteps(
+  { decisions, difference, stableNs }: Story,
+  words: ProtocolVocabulary,
+): HarmStep[] {
+  const items: Item[] = [...decisions];
+  if (difference !== undefined) {
+    const { owner, node, term, atNs } = difference.decision;
+    // The sentences about the difference already tell a vote or a rejection.
+    const replaced = decisions[difference.at];
+    const isTold = replaced?.node === node && (replaced.kind === 'vote' || replaced.kind === 'reject');
+    items.splice(difference.at, isTold ? 1 : 0, {
+      ...difference,
+      kind: 'difference',
+      owner,
+      node,
+      term,
+      atNs,
+    });
+  }
+  const commits: Commits = new Map();
+  const steps = groupByOwner(items.filter((item) => isNeeded(item, items, stableNs))).flatMap(
+    (group) => new StepWriter(group, words, commits).write() ?? [],
+  );
+  const isKept = (step: HarmStep, at: number): boolean =>
+    step.difference !== undefined || at > steps.length - STEPS_MAX;
+  return steps.length <= STEPS_MAX ? steps : steps.filter(isKept);
+}
+
+/** An election that succeeds is told by its result. What fails matters only where progress is due. */
+function isNeeded(item: Item, all: readonly Item[], stableNs: Nanoseconds): boolean {
+  if (item.kind !== 'campaign' && item.kind !== 'vote' && item.kind !== 'reject') return true;
+  if (item.atNs < stableNs) return false;
+  const isSameAttempt = (other: Item): boolean => other.owner === item.owner && other.term === item.term;
+  // Such a failure only teaches the node the current term.
+  const isOutdated = (other: Item): boolean => 'promised' in other && other.promised > other.term;
+  if (item.kind === 'reject')
+    return (
+      !isOutdated(item) &&
+      !all.some((other) => isSameAttempt(other) && other.kind === 'store' && other.node === item.node)
+    );
+  const attempt = all.filter(isSameAttempt);
+  if (item.kind === 'campaign')
+    return !attempt.some((other) => other.kind === 'win' || other.kind === 'difference' || isOutdated(other));
+  return !attempt.some((other) => other.kind === 'win' || isOutdated(other));
+}
+
+function groupByOwner(items: readonly Item[]): Item[][] {
+  const groups: Item[][] = [];
+  // A crash or a restart is told with the step that follows it.
+  const isAside = ({ kind }: Item): boolean => kind === 'down' || kind === 'restart';
+  for (const item of items) {
+    const group = groups.at(-1);
+    const last = group?.at(-1);
+    const isSameReign =
+      last?.owner === item.owner && !(item.term > last.term && group?.some(({ kind }) => kind === 'win'));
+    if (group && last && (isAside(last) || (isSameReign && !isAside(item)))) group.push(item);
+    else groups.push([item]);
+  }
+  return groups;
+}
+
+function nameValues(values: readonly Value[]): string {
+  const names = values.map(({ name }) => name);
+  return formatList(
+    names.length > VALUES_MAX ? [`${names.length - 1} earlier values`, ...names.slice(-1)] : names,
+  );
+}
+
+class StepWriter {
+  readonly #all: readonly Item[];
+  /** The items that no sentence has told yet. */
+  readonly #items: Item[];
+  readonly #words: ProtocolVocabulary;
+  readonly #commits: Commits;
+  readonly #sentences: string[] = [];
+  #subject: string | undefined;
+
+  /** @param commits Those of the earlier steps. This step adds its own. */
+  constructor(items: readonly Item[], words: ProtocolVocabulary, commits: Commits) {
+    this.#all = items;
+    this.#items = [...items];
+    this.#words = words;
+    this.#commits = commits;
+  }
+
+  /** Returns undefined if nothing happens that the story needs. */
+  write(): HarmStep | undefined {
+    for (let item = this.#items.shift(); item !== undefined; item = this.#items.shift()) this.#tell(item);
+    const last = this.#all.at(-1);
+    if (last === undefined || this.#sentences.length === 0) return undefined;
+    const difference = this.#all.find((item) => item.kind === 'difference')?.verdicts;
+    return {
+      title: last.term === 0 ? last.owner : `${last.owner} in ${this.#words.named(last.term)}`,
+      text: this.#sentences.join(' '),
+      ...(difference !== undefined && { difference }),
+      endNs: last.atNs,
+      nodes: [...new Set(this.#all.flatMap(({ owner, node }) => [owner, node]))].sort(),
+    };
+  }
+
+  #say(subject: string, predicate: string): void {
+    this.#sentences.push(
+      `${subject === this.#subject && !subject.includes(' ') ? 'It' : subject} ${predicate}.`,
+    );
+    this.#subject = subject;
+  }
+
+  /** Removes and returns the matching items before the marked one, so that one sentence can tell them all. */
+  #take<Kind extends Decision['kind']>(
+    kind: Kind,
+    matches: (item: DecisionOf<Kind>) => boolean,
+  ): DecisionOf<Kind>[] {
+    const end = this.#items.findIndex((item) => item.kind === 'difference');
+    const taken = this.#items
+      .slice(0, end < 0 ? undefined : end)
+      .filter((item): item is DecisionOf<Kind> => item.kind === kind)
+      .filter(matches);
+    for (const item of taken) this.#items.splice(this.#items.indexOf(item), 1);
+    return taken;
+  }
+
+  #tell(item: Item): void {
+    const { node, owner, term } = item;
+    const { promised, named } = this.#words;
+    switch (item.kind) {
+      case 'difference':
+        this.#sentences.push(...(item.situation === '' ? [] : [item.situation]), item.verdicts);
+        this.#subject = undefined;
+        return;
+      case 'campaign':
+        return this.#say(node, promised ? `prepares ${named(term)}` : `starts an election in ${named(term)}`);
+      case 'vote':
+        return this.#tellVote(item);
+      case 'win':
+        return this.#tellWin(item);
+      case 'propose':
+      case 'store':
+        return this.#tellValues(item);
+      case 'commit':
+        return this.#tellCommit(item);
+      case 'reject':
+        this.#take('reject', (other) => other.node === node);
+        return this.#say(node, `rejects the ${promised ? 'Accept' : 'entries'} of ${owner}: ${item.reason}`);
+      case 'acknowledge':
+        return this.#say(node, `acknowledges ${nameValues(item.values)}`);
+      case 'read':
+        return this.#say(node, `answers a read with ${item.result}`);
+      case 'restart':
+        return this.#say(node, 'restarts');
+      case 'down':
+        return this.#say(node, item.error === undefined ? 'crashes' : 'stops on an assertion');
+    }
+  }
+
+  #tellVote({ node, owner, isGranted, reason, comparesLogs, log, candidate }: DecisionOf<'vote'>): void {
+    const why = comparesLogs
+      ? `its log ${describeLogEnd(log)}, and that of ${owner} ${describeLogEnd(candidate)}`
+      : reason;
+    this.#say(
+      node,
+      isGranted ? `gives ${owner} its ${this.#words.vote}` : `refuses its ${this.#words.vote}: ${why}`,
+    );
+  }
+
+  #tellWin({ node, term, voters }: DecisionOf<'win'>): void {
+    const { named, isLed, vote, votes } = this.#words;
+    const others = voters.slice(1).map((voter) => voter.node);
+    const support =
+      others.length === 0
+        ? `only its own ${vote}`
+        : `the ${others.length === 1 ? vote : votes} of ${formatList(others.sort())}`;
+    const isCounted = this.#all.some(
+      (item) => item.kind === 'difference' && item.decision.kind === 'win' && item.term === term,
+    );
+    if (isLed) this.#say(node, `becomes the leader of ${named(term)}${isCounted ? '' : ` with ${support}`}`);
+    else if (!isCounted) this.#say(node, `prepares ${named(term)} and gets ${support}`);
+  }
+
+  #tellValues(first: DecisionOf<'propose' | 'store'>): void {
+    const { kind, node, owner, term } = first;
+    const own = [first, ...this.#take(kind, (item) => item.node === node && item.term === term)];
+    const values = own.flatMap((item) => item.values);
+    // The other nodes that store exactly these values are told in the same sentence.
+    const listStored = (other: NodeId): string =>
+      this.#items
+        .flatMap((item) =>
+          item.kind === 'store' && item.node === other ? item.values.map(({ index }) => index) : [],
+        )
+        .join();
+    const copies = this.#take(
+      'store',
+      (item) => item.term === term && listStored(item.node) === values.map(({ index }) => index).join(),
+    );
+    const holders = [...new Set([node, ...copies.map((item) => item.node)])];
+    const replaced = [
+      ...new Set([...own, ...copies].flatMap((item) => item.replaced.map(({ name }) => name))),
+    ];
+    const instead = replaced.length === 0 ? '' : `, in place of ${formatList(replaced)}`;
+    const [names, where, isAlone] = [nameValues(values), formatList(holders.sort()), holders.length === 1];
+    if (this.#words.promised && kind === 'store')
+      this.#say(where, `accept${isAlone ? 's' : ''} ${names} in ${this.#words.named(term)}${instead}`);
+    else if (this.#words.promised)
+      this.#say(
+        owner,
+        `proposes ${names}, which ${isAlone ? `so far only ${where} accepts` : `${where} accept`}${instead}`,
+      );
+    else if (kind === 'store') this.#say(owner, `copies ${names} to ${where}${instead}`);
+    else this.#say(owner, `stores ${names} ${isAlone ? 'in its own log' : `on ${where}`}${instead}`);
+  }
+
+  #tellCommit(first: DecisionOf<'commit'>): void {
+    const { node } = first;
+    const all = [first, ...this.#take('commit', (item) => item.node === node)].flatMap((item) => item.values);
+    const clashes = ({ index, term }: Value): boolean =>
+      (this.#commits.get(index)?.value.term ?? term) !== term;
+    // That a node learns what is already committed is routine.
+    const values = all.filter((value) => clashes(value) || !this.#commits.has(value.index));
+    const acknowledged = this.#take('acknowledge', (item) => item.node === node).flatMap(
+      (item) => item.values,
+    );
+    const [start] = values;
+    if (start === undefined) return;
+    const { entry, promised, committed } = this.#words;
+    const isOne = values.length === 1;
+    const nameAt = (index: LogIndex): string => `${promised ? 'for' : 'as'} ${entry} ${index}`;
+    const action = promised
+      ? `learns that ${nameValues(values)} ${isOne ? 'is' : 'are'} chosen`
+      : `commits ${nameValues(values)}`;
+    const answered =
+      acknowledged.length === values.length ? (isOne ? 'it' : 'them') : nameValues(acknowledged);
+    this.#say(
+      node,
+      `${action}${isOne ? ` ${nameAt(start.index)}` : ''}${acknowledged.length === 0 ? '' : `, and acknowledges ${answered}`}`,
+    );
+    const rival = this.#commits.get(values.find(clashes)?.index ?? 0);
+    if (rival !== undefined)
+      this.#say(
+        `But ${rival.value.name}`,
+        `is already ${committed} ${isOne ? 'there' : nameAt(rival.value.index)} on ${rival.node}`,
+      );
+    for (const value of values)
+      if (!this.#commits.has(value.index)) this.#commits.set(value.index, { value, node });
+  }
+}
