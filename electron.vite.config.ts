@@ -37,6 +37,7 @@ const entries = {
   author: source('src-main/lab/authoring/main.ts'),
   forker: source('src-main/scenarios/forking/main.ts'),
   previewer: source('src-main/lab/documents/main.ts'),
+  searcher: source('src-main/lab/changed-rules/main.ts'),
   experimenter: source('src-main/experiments/results/main.ts'),
   simulation: source('src-main/simulation/campaign/worker.ts'),
   trials: source('src-main/experiments/trials/worker.ts'),

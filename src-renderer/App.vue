@@ -33,6 +33,7 @@ import EndTables from './features/gallery/EndTables.vue';
 import WhyConclusion from './features/gallery/WhyConclusion.vue';
 import { createWhyCommands } from './features/gallery/why-commands.ts';
 import { useWhyPlayerStore } from './features/gallery/why-player-store.ts';
+import { createRuleCommands } from './features/changed-rules/rule-commands.ts';
 import { createHomeCommands } from './features/home/home-commands.ts';
 import { noteOpenedRuns } from './features/home/note-opened-runs.ts';
 import { syncUrl } from './features/places/sync-url.ts';
@@ -114,6 +115,7 @@ const commands = [
   ...createTourCommands(),
   ...createGalleryCommands(),
   ...createWhyCommands(),
+  ...createRuleCommands(),
   ...createPlanCommands(),
 ];
 const disposers = [

@@ -7,6 +7,7 @@ import type { savedRunSummarySchema, scenarioVerdictSchema } from './run-summary
 import type { MethodName, MethodParams, StreamName } from './schemas.ts';
 import type { Demonstration } from './demonstration.ts';
 import type { GalleryIncident, GalleryRun, WhyQuestion } from './gallery-types.ts';
+import type { RuleAnswer, RuleSearchProgress } from './rule-answer.ts';
 import type { StageOverview } from './stage-types.ts';
 import type { CleanupPlan, CleanupResult, StorageUsage } from './storage.ts';
 import type { Tour } from './tour.ts';
@@ -294,6 +295,8 @@ interface ApiMethods {
   startGivenLogs: StartedRun;
   /** Repeats the simulation behind the editor's preview, and saves it as a run. */
   openPreview: StartedRun;
+  /** Simulates a file from an answer of `searchRules`, and saves it as a run. */
+  simulateRunFile: { runId: RunId };
   /** The progress of the scenario that is being simulated to its end, or null if there is none. */
   scenarioProgress: { text: string | null };
   /** Cancels that simulation, so that the call that started it rejects. */
@@ -544,6 +547,8 @@ interface ApiStreams {
    * Unsubscribing cancels the computation.
    */
   plan: { progress: PlanProgress } | { plan: Plan } | { problem: PlanProblem };
+  /** Tries to break changed rules: the progress, and then the answer. Unsubscribing cancels the search. */
+  searchRules: { progress: RuleSearchProgress } | { answer: RuleAnswer };
   /** Checks an exercise's text, and sends one result or ends with the reason. Unsubscribing cancels the check. */
   checkExercise: ExerciseCheck;
   /**

@@ -1,6 +1,6 @@
 /** Something that the lab can run to answer a question, with the texts that a search finds it by. */
 export interface Demonstration {
-  readonly kind: 'question' | 'exercise' | 'experiment' | 'claim';
+  readonly kind: 'question' | 'exercise' | 'experiment' | 'claim' | 'page';
   /** Unique within its kind, such as `why/two-phases` or `election-latency`. */
   readonly name: string;
   /** Absent if it is about both protocols. */

@@ -8,6 +8,8 @@ export interface EndState {
   readonly calls: readonly EndCall[];
   /** What the run's main violation means, as a sentence. Null if the run has no finding. */
   readonly harm: string | null;
+  /** A sentence that says more about the end than `harm` does. */
+  readonly outcome?: string;
   /** The protocol's word for a cell that is committed: `committed` or `chosen`. */
   readonly committed: string;
 }

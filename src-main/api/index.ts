@@ -7,6 +7,15 @@ export type * from './end-state.ts';
 export * from './exercise-types.ts';
 export type * from './gallery-types.ts';
 export type * from './rule-answer.ts';
+export { planPlayback } from './plan-playback.ts';
+export {
+  CHANGEABLE_RULES,
+  isStandardExpression,
+  listChangeableRules,
+  type ChangeableRuleName,
+  type ChangedRules,
+} from '../consensus/changed-rules/catalog.ts';
+export { findRuleMistake, listChangedRules } from '../consensus/changed-rules/changed-rules.ts';
 export * from './limits.ts';
 export type * from './replay-page.ts';
 export * from './stage-types.ts';

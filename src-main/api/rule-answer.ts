@@ -49,6 +49,8 @@ export interface Harm {
   readonly nodes: number;
   /** The messages that were delivered up to the harm. */
   readonly messages: number;
+  /** The index or slot that has two values, if that is the harm. */
+  readonly index?: number | undefined;
   readonly changed: HarmRun;
   readonly standard: HarmRun;
 }

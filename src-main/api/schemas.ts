@@ -2,6 +2,8 @@
  * The parameters of the API's methods and streams. Every call from the UI is validated against its schema, and
  * this is the only place where API input is checked. `contract.ts` describes each method and its result.
  */
+import { CHANGEABLE_RULE_NAMES } from '../consensus/changed-rules/catalog.ts';
+import { EXPRESSION_LENGTH_MAX } from '../consensus/changed-rules/expression.ts';
 import { z } from 'zod';
 import { GIVEN_ENTRIES_MAX, GIVEN_LOGS_MAX, GIVEN_TERM_MAX } from '../scenarios/given-logs/given-logs.ts';
 import {
@@ -127,6 +129,8 @@ const clusterOptions = z.strictObject({
   preVote: z.boolean().optional(),
   checkQuorum: z.boolean().optional(),
 });
+/** The lab checks the expressions, so that a mistake gets its hint. */
+const rules = z.partialRecord(z.enum(CHANGEABLE_RULE_NAMES), z.string().max(10 * EXPRESSION_LENGTH_MAX));
 const clusterSize = z
   .number()
   .int()
@@ -190,6 +194,7 @@ const methodSchemas = {
     profile: z.string().min(1).max(64),
     /** Overrides the profile's options. */
     options: clusterOptions.optional(),
+    rules: rules.optional(),
     title: title.optional(),
     seed,
     /** The initial number of workload clients. */
@@ -230,6 +235,7 @@ const methodSchemas = {
     ...recording,
   }),
   openPreview: z.strictObject({ text: documentText, seed: seed.unwrap() }),
+  simulateRunFile: z.strictObject({ format: z.enum(['scenario', 'schedule']), text: documentText }),
   scenarioProgress: nothing,
   cancelScenario: nothing,
   runStages: z.strictObject({ program: program.unwrap(), stage: stage.optional() }),
@@ -423,6 +429,7 @@ const streamSchemas = {
   transfers: nothing,
   experiments: nothing,
   plan: planRequestSchema,
+  searchRules: z.strictObject({ protocol: z.enum(PROTOCOL_IDS), rules }),
   checkExercise: workshopFile.pick({ text: true }),
   whatIf: z.strictObject({
     runId,

@@ -23,6 +23,7 @@ import { ExercisePackStore } from './teaching/courses.ts';
 import { openDataRoot, type DataRoot } from './files/data-root.ts';
 import { ExerciseService } from './teaching/exercises.ts';
 import { GalleryService } from './teaching/gallery.ts';
+import { planRunFile } from './changed-rules/plan-run-file.ts';
 import { ExperimentService } from './experiments.ts';
 import { WhatIfService } from './what-if/what-if-service.ts';
 import { forkRun } from './reruns/forks.ts';
@@ -262,6 +263,7 @@ class DesktopLab implements AppBackend {
     openPreview: async ({ text, seed }) => ({
       runId: await this.#reruns.simulateWithProgress(planPreview(text, seed)),
     }),
+    simulateRunFile: async (file) => ({ runId: await this.#reruns.simulatePlanned(planRunFile(file)) }),
     scenarioProgress: () => ({ text: this.#reruns.progress }),
     cancelScenario: () => {
       this.#reruns.cancelScenario();

@@ -5,6 +5,7 @@ import type { ChildProcessReaper } from '../processes/reaper.ts';
 import type { TaskGroup } from '../processes/task-group.ts';
 import { checkExerciseInChild } from './authoring/authoring-tasks.ts';
 import type { ExperimentService } from './experiments.ts';
+import { searchInChild } from './changed-rules/search-in-child.ts';
 import { computePlanInChild } from './plans.ts';
 import type { RerunManager } from './reruns/reruns.ts';
 import type { RunManager } from './runs/runs.ts';
@@ -76,6 +77,11 @@ export function subscribe(
       runs.live.assertMayStart('simulation');
       return follow<'plan'>(subscriber, (emit, end) =>
         tasks.start((signal) => computePlanInChild(subscription.params, reaper, emit, signal), end),
+      );
+    case 'searchRules':
+      runs.live.assertMayStart('simulation');
+      return follow<'searchRules'>(subscriber, (emit, end) =>
+        tasks.start((signal) => searchInChild(subscription.params, reaper, emit, signal), end),
       );
     case 'checkExercise':
       runs.live.assertMayStart('authoring');

@@ -19,6 +19,7 @@ export type ChildKind =
   | 'author'
   | 'forker'
   | 'previewer'
+  | 'searcher'
   | 'experimenter';
 
 /** The source file of each kind of child, relative to this folder. */
@@ -37,6 +38,7 @@ export const CHILD_SOURCES: Record<ChildKind, string> = {
   author: '../lab/authoring/main.ts',
   forker: '../scenarios/forking/main.ts',
   previewer: '../lab/documents/main.ts',
+  searcher: '../lab/changed-rules/main.ts',
   experimenter: '../experiments/results/main.ts',
 };
 

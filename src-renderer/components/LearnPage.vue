@@ -9,6 +9,7 @@ const tabs = useTemplateRef('tabs');
 const PAGES = [
   ['exercises', 'Tour and exercises'],
   ['why', VIEW_TITLES.why],
+  ['change-a-rule', VIEW_TITLES['change-a-rule']],
   ['given-logs', VIEW_TITLES['given-logs']],
   ['incidents', VIEW_TITLES.incidents],
   ['stages', VIEW_TITLES.stages],

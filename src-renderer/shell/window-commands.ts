@@ -15,6 +15,7 @@ const PLACES: [ViewName, string[]][] = [
   ['home', ['Shift+H']],
   ['exercises', ['Shift+K']],
   ['why', []],
+  ['change-a-rule', []],
   ['given-logs', []],
   ['incidents', []],
   ['stages', []],
@@ -33,6 +34,7 @@ const PLACES: [ViewName, string[]][] = [
 const CONTENTS: Partial<Record<ViewName, string>> = {
   exercises: ': tour and exercises',
   why: ': questions about Raft and Paxos',
+  'change-a-rule': ': type your own, and watch it break',
   'given-logs': ': exam questions',
   incidents: ': outages and their fixes',
   stages: ': the stages',

@@ -14,7 +14,7 @@ export const RUN_VIEWS = [
   'query',
 ] as const;
 /** The pages of Learn. */
-const LEARN_VIEWS = ['exercises', 'why', 'given-logs', 'incidents', 'stages'] as const;
+const LEARN_VIEWS = ['exercises', 'why', 'change-a-rule', 'given-logs', 'incidents', 'stages'] as const;
 export type ViewName =
   | 'home'
   | 'experiments'
@@ -28,6 +28,7 @@ export const VIEW_TITLES: Readonly<Record<ViewName, string>> = {
   home: 'Home',
   exercises: 'Learn',
   why: 'Why?',
+  'change-a-rule': 'Change a rule',
   'given-logs': 'Start from given logs',
   incidents: 'Famous incidents',
   stages: 'Your own Raft',

@@ -40,6 +40,7 @@ void questions.load();
           <p><GlossaryText :text="questions.selected.answer" /></p>
           <div class="flex flex-wrap items-center gap-2">
             <CommandButton command="why.watch" class="button-primary min-w-24">Watch</CommandButton>
+            <CommandButton command="rules.from-question">Change this rule</CommandButton>
             <GalleryProgress v-if="runner.task" :task="runner.task" />
           </div>
           <ErrorMessage

@@ -17,6 +17,7 @@ const FILES: [ViewName, string][] = [
   ['latency', 'LatencyView'],
   ['exercises', 'ExercisesView'],
   ['why', 'WhyView'],
+  ['change-a-rule', 'ChangeRuleView'],
   ['given-logs', 'GivenLogsView'],
   ['incidents', 'IncidentsView'],
   ['stages', 'StagesView'],

@@ -105,7 +105,7 @@ const windowGroups: readonly (readonly string[])[] = [
   // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/editor'],
-  ['features/home', 'features/what-if', 'features/given-logs'],
+  ['features/home', 'features/what-if', 'features/given-logs', 'features/changed-rules'],
   ['features/runs', 'features/gallery', 'features/time-bar', 'features/storage'],
   ['features/compare', 'features/summary', 'features/images', 'features/tour'],
   [

@@ -169,7 +169,7 @@ function describeCommit(
   rival: DecisionOf<'commit'> | undefined,
   context: RuleContext,
 ): Sentences {
-  const lastOf = ({ values }: DecisionOf<'commit'>): Value => values.at(-1)!;
+  const lastOf = ({ values }: DecisionOf<'commit'>): Value => values.reduce((_, value) => value);
   // If both rules commit, they differ in the one that commits more.
   const isOwn = rival === undefined ? isOwnFirst : lastOf(decision).index > lastOf(rival).index;
   const further = rival === undefined || isOwn ? decision : rival;

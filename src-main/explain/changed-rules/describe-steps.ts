@@ -22,7 +22,14 @@ export interface Story {
 }
 
 /** A longer story keeps its marked step and its end. */
-const STEPS_MAX = 8;
+const STEPS_MAX = 9;
+/** The decisions that one sentence tells together with a decision of each kind. */
+const SAME_EFFECT: Partial<Record<Item['kind'], readonly Item['kind'][]>> = {
+  propose: ['propose', 'store'],
+  store: ['store'],
+  commit: ['commit', 'acknowledge'],
+  acknowledge: ['commit', 'acknowledge'],
+};
 /** A longer list of values is shortened. */
 const VALUES_MAX = 4;
 
@@ -74,17 +81,24 @@ function isNeeded(item: Item, all: readonly Item[], stableNs: Nanoseconds): bool
 
 function groupByOwner(items: readonly Item[]): Item[][] {
   const groups: Item[][] = [];
-  // A crash or a restart is told with the step that follows it.
-  const isAside = ({ kind }: Item): boolean => kind === 'down' || kind === 'restart';
   for (const item of items) {
     const group = groups.at(-1);
-    const last = group?.at(-1);
-    const isSameReign =
-      last?.owner === item.owner && !(item.term > last.term && group?.some(({ kind }) => kind === 'win'));
-    if (group && last && (isAside(last) || (isSameReign && !isAside(item)))) group.push(item);
+    if (group !== undefined && continuesStep(group, item)) group.push(item);
     else groups.push([item]);
   }
   return groups;
+}
+
+function continuesStep(group: readonly Item[], item: Item): boolean {
+  // A crash or a restart is told with the step that follows it.
+  const isAside = ({ kind }: Item): boolean => kind === 'down' || kind === 'restart';
+  const last = group.at(-1);
+  if (last === undefined || isAside(last)) return true;
+  if (isAside(item) || item.kind === 'difference' || last.owner !== item.owner) return false;
+  // The marked step has only the difference and its direct effect.
+  if (last.kind !== 'difference' && group.some(({ kind }) => kind === 'difference'))
+    return SAME_EFFECT[last.kind]?.includes(item.kind) === true;
+  return item.term <= last.term || !group.some(({ kind }) => kind === 'win');
 }
 
 function nameValues(values: readonly Value[]): string {

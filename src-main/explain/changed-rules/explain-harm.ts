@@ -34,7 +34,7 @@ interface HarmfulRun {
 }
 
 export type ExplainedRun = Pick<HarmRun, 'steps' | 'outcome'>;
-type ExplainedHarm = Pick<Harm, 'kind' | 'headline' | 'needs'> &
+type ExplainedHarm = Pick<Harm, 'kind' | 'headline' | 'needs' | 'index'> &
   Readonly<Record<'changed' | 'standard', ExplainedRun>>;
 
 /** The harm, how each run ends, and the last decision that the story needs. */
@@ -43,6 +43,7 @@ interface Verdict {
   readonly harm: string;
   readonly outcomes: readonly [changed: string, standard: string];
   readonly last?: Decision | undefined;
+  readonly index?: number;
 }
 
 export function explainHarm(run: HarmfulRun): ExplainedHarm {
@@ -55,7 +56,7 @@ export function explainHarm(run: HarmfulRun): ExplainedHarm {
     listDecisions(run.changed.events, words),
     listDecisions(run.standard.events, words),
   ];
-  const { kind, harm, outcomes, last } = judge(run, changed, standard, words);
+  const { kind, harm, outcomes, last, index } = judge(run, changed, standard, words);
   const difference = findDifference(changed, standard, {
     words,
     rules,
@@ -73,6 +74,7 @@ export function explainHarm(run: HarmfulRun): ExplainedHarm {
     'reads' in options && options.reads === 'lease' && kind === 'stale-read' ? ', and lease reads' : '';
   return {
     kind,
+    index,
     headline: `${subject}, ${harm}`,
     needs: `It takes ${spellCount(nodes, 'node')} and ${messages === 0 ? 'no message' : spellCount(messages, 'message')}${leases}.`,
     changed: { steps: describeSteps({ decisions: told, difference, stableNs }, words), outcome: outcomes[0] },
@@ -173,7 +175,7 @@ function judgeValues(
     ? `${older.name} was acknowledged, and is lost: ${newer.name} is committed in its place.`
     : `${capitalize(words.entry)} ${index} is ${first.value.name} on ${first.by.node}, and ${second.value.name} on ${second.by.node}.`;
   const kind = isLost ? 'lost-write' : 'two-values';
-  return { kind, harm: nameHarm(kind, words), outcomes: [outcome, fixed], last: second.by };
+  return { kind, harm: nameHarm(kind, words), outcomes: [outcome, fixed], last: second.by, index };
 }
 
 function judgeLeaders(

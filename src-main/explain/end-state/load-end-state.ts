@@ -29,11 +29,15 @@ import { loadCaptions } from './load-captions.ts';
 /** The rules whose violation the nodes' rows show. They come before those that the calls already show. */
 const DISAGREEMENTS: readonly RuleId[] = ['chosen-once', 'one-value-a-ballot', 'election-safety'];
 
-/** The run must have been checked, because the result names a violation. */
-export async function loadEndState(ask: TraceQueryFunction): Promise<EndState> {
+/**
+ * The result names a violation only if the run has been checked.
+ *
+ * @param endNs Defaults to the time of the run's last caption.
+ */
+export async function loadEndState(ask: TraceQueryFunction, endNs?: number): Promise<EndState> {
   const { protocol, coverage, durationNs } = await ask('info', {});
   // After its last caption, a run waits for its clients and shuts the nodes down.
-  const atNs = (await loadCaptions(ask, durationNs)).at(-1)?.atNs ?? durationNs;
+  const atNs = endNs ?? (await loadCaptions(ask, durationNs)).at(-1)?.atNs ?? durationNs;
   const words = getVocabulary(protocol, coverage);
   const nodes = listShownNodes((await ask('stateAt', { atNs })).nodes, coverage);
   const logs = await ask('logs', { atNs, firstIndex: 1, count: SHORT_LOG_ENTRIES_MAX });

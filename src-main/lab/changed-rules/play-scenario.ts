@@ -7,6 +7,7 @@ import { scenarioSchema, type Scenario } from '../../scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import {
+  COUNTEREXAMPLE_SEED,
   countMessages,
   findHarm,
   withStandardRules,
@@ -14,9 +15,6 @@ import {
   type PlayedRun,
   type ScenarioDraft,
 } from './counterexample.ts';
-
-/** The seed of every scenario that the search runs. The window uses it too, so that it plays the same run. */
-export const COUNTEREXAMPLE_SEED = 1;
 
 /** The fields with which a scenario file starts. */
 export const SCENARIO_HEAD = { format: 'quorum-lab/scenario', version: 1, title: 'A changed rule' } as const;

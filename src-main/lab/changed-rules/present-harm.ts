@@ -30,7 +30,7 @@ export function presentHarm({ protocol, rules }: RuleSearchRequest, found: Count
     options,
     isSchedule: 'schedule' in input,
   });
-  const { kind, headline, needs } = explained;
+  const { kind, headline, needs, index } = explained;
   const present = (run: 'changed' | 'standard'): HarmRun => {
     const { steps, outcome } = explained[run];
     let file: RunFile;
@@ -51,6 +51,7 @@ export function presentHarm({ protocol, rules }: RuleSearchRequest, found: Count
     kind,
     headline,
     needs,
+    index,
     nodes,
     messages,
     changed: present('changed'),

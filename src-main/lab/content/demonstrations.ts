@@ -12,12 +12,28 @@ import { readYamlFile } from '../../scenarios/yaml-file.ts';
 const experimentSchema = z.object({ title: z.string(), description: z.string() });
 const claimSchema = z.object({ title: z.string(), says: z.string(), comment: z.string().default('') });
 
+const CHANGE_A_RULE: Demonstration = {
+  kind: 'page',
+  name: 'change-a-rule',
+  title: 'Change a rule',
+  summary: 'Type your own version of a rule of Raft or Paxos, and watch it break or measure it.',
+  wordings: [
+    'Try my own rule',
+    'Custom rule or variant of the protocol',
+    'Modify the voting rule, the commit rule or the quorum size',
+    'Find a counterexample for my change',
+    'Is my variant correct?',
+    'Try exponential backoff for the election timeout',
+  ],
+  details: '',
+};
+
 /** Cached, because the files ship with the lab. */
 let measured: readonly Demonstration[] | undefined;
 
 export function listDemonstrations(exercises: readonly Exercise[]): Demonstration[] {
   measured ??= [...listExperiments(), ...listClaims()];
-  return [...listQuestions(), ...exercises.map(describeExercise), ...measured];
+  return [...listQuestions(), ...exercises.map(describeExercise), ...measured, CHANGE_A_RULE];
 }
 
 function listQuestions(): Demonstration[] {

@@ -4,6 +4,7 @@ import type { UserProgram } from '../../node/node-messages.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { TaskGroup } from '../../processes/task-group.ts';
 import { simulateInChildProcess } from '../../scenarios/forking/fork-by-replay.ts';
+import type { SimulateRequest } from '../../scenarios/forking/simulate-from-start.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import { openRange } from './open-range.ts';
@@ -52,6 +53,11 @@ export class RerunManager {
     if (scenario === undefined || !canSimulate(scenario, header.system?.id))
       throw new Error(`“${header.title}” cannot be simulated. Run it on real processes.`);
     return this.#simulate({ kind: 'simulation', header }, signal, onStatus);
+  }
+
+  /** Simulates the schedule, or else the scenario in the header, and saves the run. */
+  simulatePlanned(planned: Pick<SimulateRequest, 'header' | 'schedule'>): Promise<RunId> {
+    return this.#tasks.run((signal) => this.#simulate({ kind: 'simulation', ...planned }, signal));
   }
 
   /** Like {@link simulate}, with {@link progress} and {@link cancelScenario}. */

@@ -90,7 +90,10 @@ export async function planRun(wanted: NewRunRequest, program?: UserProgram): Pro
   const system = readSystem(wanted.system);
   const profile = readProfile(wanted.profile, wanted.protocol);
   const { protocol } = profile;
-  const requested = resolveProfileOptions(profile, wanted.options);
+  const requested = resolveProfileOptions(profile, {
+    ...wanted.options,
+    ...(wanted.rules && { rules: wanted.rules }),
+  });
   const options = adaptToSystem(system, protocol, requested, nodes);
   const leftOut = [...profile.leftOut, ...listOverruledSettings(requested, options)];
   const installed = await findSystemToRun(system, program);

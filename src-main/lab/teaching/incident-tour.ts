@@ -1,4 +1,5 @@
 /** Builds the tour of an incident or a question from the notes of its entry and a finished run. */
+import { planPlayback } from '../../api/plan-playback.ts';
 import type { Tour, TourStep } from '../../api/tour.ts';
 import { loadCaptions } from '../../explain/end-state/load-captions.ts';
 import type { IncidentNote } from '../../scenarios/incidents/entry-parts.ts';
@@ -7,10 +8,6 @@ import { findWhyEntry } from '../../scenarios/incidents/why-entry.ts';
 import { replaceAliases } from '../../scenarios/language/names.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { parseHighlight } from './tour-file.ts';
-
-/** The playback between two notes runs in real time, unless it would then be shorter or longer than this. */
-const PLAYBACK_NS_MIN = 2e9;
-const PLAYBACK_NS_MAX = 6e9;
 
 /**
  * Returns one step for each note that the run reached, with the note's time and the run's nodes. Rejects if
@@ -55,10 +52,4 @@ export function getGalleryNotes(scenarioName: string): { title: string; notes: r
   if (why === undefined) throw new Error(`The gallery has no scenario "${scenarioName}".`);
   const { label, notes } = why.fix ?? why.entry;
   return { title: label ?? why.entry.title, notes };
-}
-
-function planPlayback(fromNs: number, toNs: number): TourStep['play'] {
-  const spanNs = toNs - fromNs;
-  if (spanNs <= 0) return null;
-  return { fromNs, rate: spanNs / Math.min(Math.max(spanNs, PLAYBACK_NS_MIN), PLAYBACK_NS_MAX) };
 }

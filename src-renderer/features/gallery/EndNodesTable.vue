@@ -60,7 +60,7 @@ function getCellStyle({ hue, isCommitted }: EndCell): CSSProperties {
       </table>
     </div>
     <p class="w-0 min-w-full" :class="end.harm && 'font-semibold text-violation'">
-      {{ end.harm ?? 'The checks found no violation.' }}
+      {{ end.outcome ?? end.harm ?? 'The checks found no violation.' }}
     </p>
   </section>
 </template>

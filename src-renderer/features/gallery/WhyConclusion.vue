@@ -10,6 +10,9 @@ defineProps<{ question: WhyQuestion }>();
 <template>
   <div class="mt-4 grid justify-items-start gap-4">
     <RelatedQuestions :question="question" />
-    <CommandButton v-if="question.fix" command="why.compare">Compare the timelines</CommandButton>
+    <div class="flex flex-wrap gap-2">
+      <CommandButton v-if="question.fix" command="why.compare">Compare the timelines</CommandButton>
+      <CommandButton command="rules.from-question">Change this rule</CommandButton>
+    </div>
   </div>
 </template>

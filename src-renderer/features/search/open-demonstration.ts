@@ -1,7 +1,7 @@
 import type { Demonstration } from '../../../src-main/api/index.ts';
 import { capitalize } from '../../../src-main/explain/wording/format.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
-import { useViewStore } from '../../stores/view.ts';
+import { isViewName, useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExercisesStore } from '../exercises/exercises-store.ts';
 import { useClaimsStore } from '../experiments/claims/claims-store.ts';
@@ -35,6 +35,7 @@ export function useOpenDemonstration(): (
 
   return async ({ kind, name }) => {
     if (kind === 'question') return questions.open(name);
+    if (kind === 'page' && isViewName(name)) return view.show(name);
     if (kind === 'exercise') return openExercise(name);
     if (kind === 'claim') claims.chosenId = name;
     experiments.show(kind === 'claim' ? 'claims' : name);

@@ -12,7 +12,7 @@ import { usePageParam } from '../../stores/place/page-params.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** What a feature adds to a tour that it starts. */
-interface TourExtras {
+export interface TourExtras {
   /** Identifies what the tour is about, for that feature. */
   readonly subject: string;
   /** The button of the last step, and the id of its command. */

@@ -51,7 +51,10 @@ it('shows the tables of both runs at the last step only, and then offers the run
   await tour.goTo(1);
   await settle();
   expect([tour.step?.text, player.showsTables]).toEqual(['Because.\n\nWith Prepare: It works.', true]);
-  expect(player.ends.map(({ nodes }) => nodes[0].cells[0].value)).toEqual(['why/pair', 'why/pair-fixed']);
+  expect(player.tables?.ends.map(({ nodes }) => nodes[0].cells[0].value)).toEqual([
+    'why/pair',
+    'why/pair-fixed',
+  ]);
   expect(tour.extras?.ending).toEqual({ label: 'Watch with Prepare', command: 'why.watch-fix' });
 
   await player.watchRun(PAIR, true);
@@ -67,18 +70,18 @@ it('restores the notes and the tables of an earlier question on Back', async () 
   const earlier = place.here;
   await player.watchRun(SINGLE, false);
   await settle();
-  expect([player.question, player.ends.length]).toEqual([SINGLE, 1]);
+  expect([player.question, player.tables?.ends.length]).toEqual([SINGLE, 1]);
 
   await place.go(earlier);
   await settle();
-  expect([player.question, player.ends.length, player.showsTables]).toEqual([PAIR, 2, true]);
+  expect([player.question, player.tables?.ends.length, player.showsTables]).toEqual([PAIR, 2, true]);
   expect([tour.step?.runId, tour.index]).toEqual([OTHER_RUN, 1]);
 });
 
 it('has one table for a question with one run', async () => {
   const { player, tour } = await openQuestions();
   await player.watchRun(SINGLE, false);
-  expect([player.ends.length, tour.extras?.ending.command]).toEqual([1, 'why.list']);
+  expect([player.tables?.ends.length, tour.extras?.ending.command]).toEqual([1, 'why.list']);
 });
 
 it('opens a question by the name of either run, and the first one for an unknown name', async () => {
