@@ -1,5 +1,6 @@
 /** Says who votes for a candidate in a run with given logs, and why. */
-import { getQuorumSize, listVoters, MAJORITY } from '../../api/index.ts';
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
+import { getQuorumSize, listVoters, readQuorums } from '../../api/index.ts';
 import type { ClusterState, NodeId, NodeState, RefusedVote, TrialElection } from '../../api/index.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
@@ -9,7 +10,10 @@ export interface VoteGroup {
 }
 
 /** Returns the sentence of the Cluster view, or undefined if the run has no given logs or a fault is the news. */
-export function describeGivenLogsState({ givenLogs, nodes, faults }: ClusterState): string | undefined {
+export function describeGivenLogsState(
+  { givenLogs, nodes, faults }: ClusterState,
+  options: object,
+): string | undefined {
   if (givenLogs === undefined || nodes.some(({ status }) => status === 'stopped')) return undefined;
   const { builtNs, caption, election } = givenLogs;
   if (builtNs === null) return `Building the given logs. ${caption ?? ''}`.trim();
@@ -22,14 +26,19 @@ export function describeGivenLogsState({ givenLogs, nodes, faults }: ClusterStat
   const hasLostPreVote = election.isPreVote && nodes.every(({ role }) => role !== 'leader');
   const isCurrent = own?.status === 'running' && (own.role !== 'follower' || hasLostPreVote);
   const hasLaterFault = election.isWon && faults.some(({ startedNs }) => startedNs > election.startedNs);
-  return isCurrent && !hasLaterFault ? describeResult(election, nodes) : undefined;
+  return isCurrent && !hasLaterFault ? describeResult(election, nodes, options) : undefined;
 }
 
 /** @param isOver True if no further vote can arrive. */
-export function describeResult(election: TrialElection, nodes: readonly NodeState[], isOver = false): string {
+export function describeResult(
+  election: TrialElection,
+  nodes: readonly NodeState[],
+  options: object,
+  isOver = false,
+): string {
   const { candidate, term, isPreVote, isWon, granted, refused, usesGivenLogs } = election;
   const voters = listElectionVoters(election, nodes).length;
-  const needed = getQuorumSize(voters, MAJORITY);
+  const needed = getQuorumSize(voters, readQuorums(options).elect);
   const absent = listSilentVoters(election, nodes).filter((voter) => !isRunning(voter, nodes));
   const round = isPreVote ? `the PreVote for term ${term}` : `the election of term ${term}`;
   const verdict = isWon
@@ -65,7 +74,11 @@ function isRunning(node: NodeId, nodes: readonly NodeState[]): boolean {
 }
 
 /** Returns one sentence for each group of voters that answered alike. */
-export function describeVotes(election: TrialElection, nodes: readonly NodeState[]): VoteGroup[] {
+export function describeVotes(
+  election: TrialElection,
+  nodes: readonly NodeState[],
+  options: object,
+): VoteGroup[] {
   const { candidate, granted, refused } = election;
   const silent = Map.groupBy(listSilentVoters(election, nodes), (voter) => isRunning(voter, nodes));
   const say = (
@@ -77,13 +90,14 @@ export function describeVotes(election: TrialElection, nodes: readonly NodeState
     voters.length === 0
       ? []
       : [{ tone, text: `${formatList(voters.toSorted())} ${voters.length === 1 ? one : several}.` }];
-  const upToDate = `for ${candidate}, whose log is at least as up to date`;
+  const isChanged = readChangedRules(options)?.vote !== undefined;
+  const grant = `for ${candidate}, ${isChanged ? 'as the changed rule allows' : 'whose log is at least as up to date'}`;
   return [
-    ...say('granted', granted, `votes ${upToDate}`, `vote ${upToDate}`),
+    ...say('granted', granted, `votes ${grant}`, `vote ${grant}`),
     ...[
       ...Map.groupBy(
         refused.toSorted((a, b) => a.voter.localeCompare(b.voter)),
-        (one) => explainRefusal(one, candidate),
+        (one) => (isChanged ? one.reason : explainRefusal(one, candidate)),
       ),
     ].flatMap(([why, alike]) =>
       say(

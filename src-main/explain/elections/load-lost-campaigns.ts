@@ -35,7 +35,7 @@ const CAMPAIGNS_MAX = 200;
 const EVENTS_MAX = 1_000;
 
 export async function loadLostCampaigns(ask: TraceQueryFunction): Promise<LostCampaigns> {
-  const { givenLogs, nodes } = await ask('info', {});
+  const { givenLogs, nodes, options } = await ask('info', {});
   if (!givenLogs || givenLogs.builtNs === null) return { lost: [], isComplete: true };
   const commands = await listEvents(ask, givenLogs.builtNs, { kinds: ['operator'], sources: [...nodes] });
   const requests = commands.filter(
@@ -43,7 +43,7 @@ export async function loadLostCampaigns(ask: TraceQueryFunction): Promise<LostCa
   );
   const lost: LostCampaign[] = [];
   for (const request of requests.slice(0, CAMPAIGNS_MAX)) {
-    const campaign = await loadCampaign(ask, request, givenLogs);
+    const campaign = await loadCampaign(ask, request, givenLogs, options);
     if (campaign) lost.push(campaign);
   }
   return { lost, isComplete: requests.length <= CAMPAIGNS_MAX && commands.length < EVENTS_MAX };
@@ -54,6 +54,7 @@ async function loadCampaign(
   ask: TraceQueryFunction,
   { id, event: { source, atNs } }: EventDetail,
   start: GivenLogsStart,
+  options: object,
 ): Promise<LostCampaign | undefined> {
   const roles = (await listEvents(ask, atNs, { kinds: ['role'], sources: [source] })).map(
     ({ event }) => event,
@@ -82,8 +83,8 @@ async function loadCampaign(
     granted: election.granted.toSorted(),
     refused: election.refused.map(({ voter }) => voter).toSorted(),
     text: [
-      describeResult(election, nodes, true),
-      ...describeVotes(election, nodes).map(({ text }) => text),
+      describeResult(election, nodes, options, true),
+      ...describeVotes(election, nodes, options).map(({ text }) => text),
     ].join(' '),
   };
 }

@@ -6,15 +6,19 @@ import { describeVotes } from '../../../src-main/explain/elections/describe-tria
 import { HAS_LAB } from '../../bridge/replay.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
+import { useRunStore } from '../../stores/run.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 
 /** Beside the logs of a run with given logs: who voted for the latest candidate and why, and buttons to try another. */
 const props = defineProps<{ given: GivenLogsState; nodes: readonly NodeState[] }>();
 const control = useClusterControlStore();
+const run = useRunStore();
 const library = useRunLibraryStore();
 
 const SIGNS = { granted: ['✓', 'text-ok'], refused: ['✗', 'text-fault'], quiet: ['–', 'text-t2'] } as const;
-const votes = computed(() => (props.given.election ? describeVotes(props.given.election, props.nodes) : []));
+const votes = computed(() =>
+  props.given.election ? describeVotes(props.given.election, props.nodes, run.info?.options ?? {}) : [],
+);
 const hasChanged = computed(() => props.given.builtNs !== null && !hasGivenLogs(props.nodes, props.given));
 
 function timeOut(node: string): void {

@@ -119,7 +119,7 @@ const statement = computed<Statement>(() => {
   if (cursor.caption !== undefined && !isNextRound)
     return { text: cursor.caption, links: listElectionLinks() };
   if (isFrozen.value) return describeFreeze();
-  const given = describeGivenLogsState(state);
+  const given = describeGivenLogsState(state, run.info.options);
   if (given) return { text: given, links: state.givenLogs?.election?.isWon ? listElectionLinks() : [] };
   // The user may just have delivered enough messages for a commit, so do not claim that none was possible.
   const isInterrupted = history.interruption !== null && (history.interruption.toNs ?? Infinity) > atNs;

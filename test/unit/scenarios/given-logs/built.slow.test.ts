@@ -74,7 +74,7 @@ async function findWinners(logs: Logs): Promise<number[]> {
   for (const node of logs.keys()) {
     const { last } = await simulate(logs, [{ campaign: `n${node + 1}` }]);
     const hasWon = last.nodes[node]?.role === 'leader';
-    expect(describeGivenLogsState(last)).toMatch(hasWon ? /^n\d wins/ : /^n\d loses/);
+    expect(describeGivenLogsState(last, {})).toMatch(hasWon ? /^n\d wins/ : /^n\d loses/);
     const { canWin, voters } = findOutlook(logs).candidates[node]!;
     expect([hasWon, last.givenLogs!.election!.granted.toSorted()], keyOf(logs)).toEqual([
       canWin,
@@ -100,7 +100,7 @@ describe('given logs in the simulation', () => {
 
   it('that need a hidden term end in that term', async () => {
     const { built } = await simulate(logsOf('1 1 / 1 1 / 1 2'));
-    expect(describeGivenLogsState(built)).toBe(
+    expect(describeGivenLogsState(built, {})).toBe(
       'The nodes have the given logs, and are in term 3. There is no leader.',
     );
   });
@@ -126,23 +126,28 @@ describe('given logs in the simulation', () => {
 
   it('show who votes for a candidate, and why', async () => {
     const { last } = await simulate(FIGURE_7, [{ kill: 'n1' }, { campaign: 'n2' }]);
-    expect(describeGivenLogsState(last)).toBe(
+    expect(describeGivenLogsState(last, {})).toBe(
       'n2 wins term 8. It needs 4 votes, and gets 4, including its own.',
     );
-    expect(describeVotes(last.givenLogs!.election!, last.nodes).map(({ text }) => text)).toEqual([
+    expect(describeVotes(last.givenLogs!.election!, last.nodes, {}).map(({ text }) => text)).toEqual([
       'n3, n6 and n7 vote for n2, whose log is at least as up to date.',
       'n4 refuses: the log of n2 ends in the same term, but is shorter (index 9, not 11).',
       'n5 refuses: the log of n2 ends in an older term (6, not 7).',
       'n1 is not running.',
     ]);
+    const changed = { rules: { votesNeeded: '5', vote: 'candidate.lastIndex >= voter.lastIndex' } };
+    expect(describeGivenLogsState(last, changed)).toContain('It needs 5 votes');
+    expect(describeVotes(last.givenLogs!.election!, last.nodes, changed)[0]?.text).toBe(
+      'n3, n6 and n7 vote for n2, as the changed rule allows.',
+    );
     const alone = await simulate(logsOf('4 6 / 4 6 / 4 5 5'), [{ kill: 'n1' }, { campaign: 'n3' }]);
-    expect(describeGivenLogsState(alone.last)).toMatch(/^n3 loses the election of term 7\./);
+    expect(describeGivenLogsState(alone.last, {})).toMatch(/^n3 loses the election of term 7\./);
     const again = await simulate(FIGURE_7, [{ campaign: 'n2' }, { after: '1s', campaign: 'n3' }]);
-    expect(describeGivenLogsState(again.last)).toMatch(
+    expect(describeGivenLogsState(again.last, {})).toMatch(
       /^n3 wins .* The logs were no longer the given ones\.$/,
     );
     const preVote = await simulate(EXAMPLE, [{ options: { preVote: true } }, { campaign: 'n1' }]);
-    expect(describeGivenLogsState(preVote.last)).toMatch(/^n1 loses the PreVote for term 9\./);
+    expect(describeGivenLogsState(preVote.last, {})).toMatch(/^n1 loses the PreVote for term 9\./);
   });
 });
 
