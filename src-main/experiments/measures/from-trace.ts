@@ -1,6 +1,8 @@
 /**
  * Computes measures (the quantities that an experiment reports) by running SQL queries on a trial's trace.
  */
+import { getQuorumSize, readQuorums } from '../../trace/model/quorums.ts';
+import { NODES_MAX } from '../../cluster/cluster-config.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from './measured-value.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS_SQL } from './sql.ts';
@@ -17,7 +19,7 @@ export function readMeasuresFromTrace(
   const missing = new Set(ids);
   const readings: Record<string, MeasuredValue> = {};
   if (missing.size === 0) return readings;
-  trace.exec(MEASURE_VIEWS_SQL);
+  createMeasureViews(trace);
   for (const query of MEASURE_QUERIES) {
     if (missing.size === 0) break;
     const statement = trace.prepare(query);
@@ -32,4 +34,13 @@ export function readMeasuresFromTrace(
   const [undefinedOne] = missing;
   if (undefinedOne !== undefined) throw new Error(`There is no SQL for the measure ${undefinedOne}.`);
   return readings;
+}
+
+/** Creates the views that the queries share, with the size of the run's commit quorum. */
+export function createMeasureViews(trace: SqliteDatabase): void {
+  trace.exec(MEASURE_VIEWS_SQL);
+  const options = trace.prepare('SELECT options FROM run').pluck().get() as string;
+  const { commit } = readQuorums(JSON.parse(options) as object);
+  const insert = trace.prepare('INSERT INTO commit_quorum VALUES (?, ?)');
+  for (let voters = 1; voters <= NODES_MAX; voters++) insert.run(voters, getQuorumSize(voters, commit));
 }

@@ -26,6 +26,8 @@ CREATE TEMP VIEW decided AS SELECT nullif(max(body ->> '$.to') - (
   SELECT coalesce(max(body ->> '$.to'), 0) FROM event WHERE kind = 'commit' AND at_ns < (SELECT begin_ns FROM trial_time)
 ), 0) AS decisions FROM trial WHERE kind = 'commit';
 ${WINDOW_VIEWS_SQL}
+-- SQL cannot evaluate a changed copiesNeeded or acceptsNeeded rule. For such a run, insert its result for each number of voters.
+CREATE TEMP TABLE commit_quorum (voters INTEGER PRIMARY KEY, needed INTEGER);
 CREATE TEMP VIEW loss AS WITH period AS MATERIALIZED (
   SELECT l.from_ns, iif(l.to_ns <= end_ns, l.to_ns, NULL) AS to_ns, end_ns FROM measured m JOIN leaderless l ON l.from_ns < coalesce(stop_ns, end_ns + 1)
   WHERE coalesce(l.to_ns, 9e15) > coalesce(start_ns, -1) AND NOT EXISTS (SELECT 1 FROM setup s WHERE l.from_ns >= s.from_ns AND l.to_ns <= s.to_ns)
@@ -41,7 +43,8 @@ begun AS ( -- a fault that removes a leader before its first commit starts anoth
         SELECT json_array(body -> '$.configuration.voters', body -> '$.configuration.outgoing') FROM event
         WHERE kind = 'configuration' AND source = e.leader AND at_ns <= f.from_ns AND body ->> '$.stage' <> 'committed' ORDER BY at_ns DESC, seq DESC LIMIT 1
       ), json_array(json(run.nodes)))) voters
-      WHERE json_array_length(voters.value) > 0 AND coalesce(nullif(run.options ->> '$.quorums.accept', 0), json_array_length(voters.value) / 2 + 1)
+      WHERE json_array_length(voters.value) > 0 AND coalesce((SELECT needed FROM commit_quorum q WHERE q.voters = json_array_length(voters.value)),
+        nullif(run.options ->> '$.quorums.accept', 0), json_array_length(voters.value) / 2 + 1)
         > (SELECT count(*) FROM json_each(voters.value) voter WHERE e.leader || '>' || voter.value NOT IN (SELECT value FROM json_each(f.targets)))))
 )
 SELECT lost_ns, to_ns, (SELECT max(number) FROM election WHERE number > 1 AND started_ns = from_ns AND elected_ns <= end_ns AND (begun.lost_ns = from_ns OR elected_ns > begun.lost_ns)) AS number,

@@ -10,7 +10,7 @@ import { askPlanner, ELECTION_OPTIONS, getToleratedStallMs, listChangedOptions }
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { toPlanSystem, toPlanZones } from './system-settings.ts';
 import type { Variant } from './variant.ts';
-import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
+import { getQuorumSize, readQuorums } from '../../trace/model/quorums.ts';
 
 export function describePrice(baseline: Variant, variant: Variant, model: IncidentModel): string {
   const [before, after] = [baseline.settings, variant.settings];
@@ -36,11 +36,13 @@ function listSizePrices(baseline: Variant, variant: Variant): (string | false)[]
   const [given, chosen] = [toPlanZones(baseline.draft).zones, toPlanZones(variant.draft).zones];
   if (after < before)
     return given.length > 1 ? describeTolerance(given, chosen) : [describeToleratedFailures(given, chosen)];
+  const countDisks = ({ settings, options }: Variant): number =>
+    getQuorumSize(settings.nodes, readQuorums(options).commit);
   return [
     after > before && `${pluralize(after - before, 'more machine')}.`,
     variant.writePrice ??
-      (getQuorumSize(after, MAJORITY) > getQuorumSize(before, MAJORITY) &&
-        `Each write waits for ${getQuorumSize(after, MAJORITY)} disks instead of ${getQuorumSize(before, MAJORITY)}.`),
+      (countDisks(variant) > countDisks(baseline) &&
+        `Each write waits for ${countDisks(variant)} disks instead of ${countDisks(baseline)}.`),
   ];
 }
 

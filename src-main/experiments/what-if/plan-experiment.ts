@@ -9,6 +9,7 @@ import type { TrialEngine } from '../model/results.ts';
 import { parseExperiment, type Experiment } from '../trials/experiment.ts';
 import type { UnmetExpectation } from '../trials/rule-checks.ts';
 import { runSimulatedTrial } from '../trials/simulated-trial.ts';
+import { readQuorums } from '../../trace/model/quorums.ts';
 import {
   NEEDS_PROCESSES_REASON,
   NoModelError,
@@ -126,7 +127,11 @@ function planChanges(
     ...writeExperiment(finished, engine, trials ?? DEFAULT_TRIALS.changes[engine], true),
     model,
     assumptions,
-    quorumLossMs: sumQuorumLossMs(scenario.faults, createInitialNodeIds(draft.cluster.nodes)),
+    quorumLossMs: sumQuorumLossMs(
+      scenario.faults,
+      createInitialNodeIds(draft.cluster.nodes),
+      readQuorums(variants.baseline.options).commit,
+    ),
   };
 }
 

@@ -9,7 +9,7 @@ import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { FaultId, TraceEvent } from '../../trace/model/events.ts';
 import { haltsNode } from '../../trace/model/faults/effects.ts';
 import { validateDraft, type ScenarioDraft } from './scenario-draft.ts';
-import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
+import { getQuorumSize, type QuorumRule } from '../../trace/model/quorums.ts';
 
 export interface StepFault {
   readonly draft: UnresolvedFault;
@@ -81,8 +81,12 @@ function toSimulatedAction(step: ScenarioStep): ScenarioStep {
   return { [field]: { kind: 'node', node: listNodesInFault(draft)[0], fault: { type: 'kill' } } };
 }
 
-/** Returns the time in which too few members ran for a quorum. No setting of a cluster of this size can shorten it. */
-export function sumQuorumLossMs(faults: readonly StepFault[], nodes: readonly NodeId[]): number {
+/** Returns the time in which too few members ran for a commit quorum. No timer can shorten it. */
+export function sumQuorumLossMs(
+  faults: readonly StepFault[],
+  nodes: readonly NodeId[],
+  commit: QuorumRule,
+): number {
   const halts = faults.filter(({ draft }) => 'fault' in draft && haltsNode(draft.fault));
   const times = halts
     .flatMap(({ fromMs, durationMs }) => [fromMs, fromMs + durationMs])
@@ -92,6 +96,6 @@ export function sumQuorumLossMs(faults: readonly StepFault[], nodes: readonly No
       .filter(({ fromMs, durationMs }) => fromMs <= ms && ms < fromMs + durationMs)
       .flatMap(({ targets }) => targets);
     const running = nodes.filter((node) => !down.includes(node));
-    return running.length < getQuorumSize(nodes.length, MAJORITY) ? sum + (times[at + 1] ?? ms) - ms : sum;
+    return running.length < getQuorumSize(nodes.length, commit) ? sum + (times[at + 1] ?? ms) - ms : sum;
   }, 0);
 }

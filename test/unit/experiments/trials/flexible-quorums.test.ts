@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, it } from 'vitest';
-import { MEASURE_VIEWS_SQL } from '../../../../src-main/experiments/measures/sql.ts';
+import { createMeasureViews } from '../../../../src-main/experiments/measures/from-trace.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
@@ -50,11 +50,23 @@ it('a trial is measured with the quorum sizes that it runs with', async () => {
 });
 
 it.each([
-  ['a small accept quorum', { prepare: 4, accept: 2 }, ['n2', 'n3'], false],
-  ['a large accept quorum', { prepare: 2, accept: 4 }, ['n2', 'n3', 'n4'], true],
+  ['a small accept quorum', { quorums: { prepare: 4, accept: 2 } }, ['n2', 'n3'], false],
+  ['a large accept quorum', { quorums: { prepare: 2, accept: 4 } }, ['n2', 'n3', 'n4'], true],
+  [
+    'a rule for a small one',
+    { rules: { promisesNeeded: 'nodes - 1', acceptsNeeded: 'nodes - 3' } },
+    ['n2', 'n3'],
+    false,
+  ],
+  [
+    'a rule for a large one',
+    { rules: { promisesNeeded: '2', acceptsNeeded: 'nodes - 1' } },
+    ['n2', 'n3', 'n4'],
+    true,
+  ],
 ])(
   'with %s, the published SQL counts a partition as a second failover only if it takes that quorum',
-  async (_, quorums, side, isRemoved) => {
+  async (_, options, side, isRemoved) => {
     const rest = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => !side.includes(node));
     const steps = [
       { campaign: 'n1' },
@@ -67,12 +79,13 @@ it.each([
       { after: '2s', end: 'run' },
     ];
     const scenario = {
-      cluster: { nodes: 5, protocol: 'paxos', awaitLeader: false, options: { quorums } },
+      cluster: { nodes: 5, protocol: 'paxos', awaitLeader: false, options },
       steps,
     };
     const losses = await queryScenario(scenario, 1, async (_, file) => {
       const database = new Database(file, { readonly: true });
-      const count = database.exec(MEASURE_VIEWS_SQL).prepare('SELECT count(*) FROM loss').pluck().get();
+      createMeasureViews(database);
+      const count = database.prepare('SELECT count(*) FROM loss').pluck().get();
       database.close();
       return count;
     });
