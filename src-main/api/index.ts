@@ -117,6 +117,7 @@ export {
 export type { RuleDescription } from '../checks/model/rule-book.ts';
 export { describeStaleness } from '../checks/model/staleness.ts';
 export * from '../experiments/model/caveats.ts';
+export * from '../experiments/model/changed-rules.ts';
 export * from '../experiments/model/result-changes.ts';
 export * from '../experiments/model/grid-point-names.ts';
 export * from '../experiments/model/lower-bounds.ts';

@@ -12,6 +12,7 @@ import {
   describeUnanswered,
   describeUnmetExpectations,
 } from '../../experiments/model/caveats.ts';
+import { describeExperimentRules } from '../../experiments/model/changed-rules.ts';
 import { describeGridPoint, renameLabels } from '../../experiments/model/grid-point-names.ts';
 import { formatRealRunSize } from '../../experiments/model/real-run.ts';
 import { describeReuse } from '../../experiments/model/result-changes.ts';
@@ -102,7 +103,11 @@ export function formatExperiment(
     `${describeMethod(experiment, points, reuse)} ${isUnsafe ? '' : conclusion.safety}`,
   ];
   const text = formatAnswer({
-    sentences: [...conclusion.sentences, ...conclusion.limits.map(({ text }) => text)],
+    sentences: [
+      ...conclusion.sentences,
+      ...describeExperimentRules(points, names),
+      ...conclusion.limits.map(({ text }) => text),
+    ],
     table: formatExperimentTable(rows, measure, {
       others: conclusion.others,
       names,

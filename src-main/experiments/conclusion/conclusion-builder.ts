@@ -14,7 +14,7 @@ import { isOnlySimulated, type ExperimentOutline } from '../trials/experiment.ts
 import { canRunTrialsOnSystem } from '../trials/trial-systems.ts';
 import type { GridPointOutline } from '../trials/grid-points.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
-import { readScenarioNames } from '../trials/scenario-texts.ts';
+import { readScenarioNames, readScenarioRules } from '../trials/scenario-texts.ts';
 import { countChecks } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { readRow, type Row } from './rows.ts';
@@ -50,6 +50,7 @@ export class ConclusionBuilder {
 
   add(point: GridPointOutline, trials: readonly TrialResult[]): void {
     const labels = renameLabels(point.labels, this.#experiment.names);
+    const rules = readScenarioRules(point.text);
     this.#points.push({
       labels,
       isOnlySimulated: isOnlySimulated(this.#experiment, point),
@@ -60,7 +61,7 @@ export class ConclusionBuilder {
       facts: readScenarioFacts(point.text),
       trials: trials.length,
       simulatedMs: mean(trials.flatMap(({ simulatedMs }) => simulatedMs ?? [])),
-      rows: new Map(this.#measures.map(({ id }) => [id, readRow(labels, trials, id)])),
+      rows: new Map(this.#measures.map(({ id }) => [id, { ...readRow(labels, trials, id), ...rules }])),
     });
   }
 

@@ -40,10 +40,17 @@ function describeOpenEnd(measure: string): string {
   return measure === 'downtime' ? 'ended while a client was still waiting' : 'timed out';
 }
 
-/** Quotes the medians that an open wait or outage leaves as lower bounds. Empty if there are none. */
+/**
+ * Quotes the medians that an open wait or outage leaves as lower bounds. A changed rule can also prevent every election,
+ * and then the bound is the answer. Empty if there are none.
+ */
 export function describeBoundedMedians(rows: readonly Row[], words: MeasureWording): string {
   const bounded = rows.filter(
-    (row) => !row.isCensored && row.median === null && row.medianAtLeast !== null && !isOverloaded(row),
+    (row) =>
+      (!row.isCensored || row.changedRules !== undefined) &&
+      row.median === null &&
+      row.medianAtLeast !== null &&
+      !isOverloaded(row),
   );
   if (bounded.length === 0) return '';
   const least = words.format(Math.min(...bounded.map(({ medianAtLeast }) => medianAtLeast ?? 0)));

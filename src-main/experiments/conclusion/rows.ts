@@ -1,6 +1,6 @@
 /** Reduces the trials of a grid point to what a conclusion needs. */
 import type { Backlog } from '../../trace/model/load/backlog.ts';
-import { DEPOSED_LEADERS, FAILOVER_TIMES } from '../measures/elections.ts';
+import { DEPOSED_LEADERS, FAILED_NODES, FAILOVER_TIMES } from '../measures/elections.ts';
 import { explainAbsentValue } from '../measures/explain-absent-value.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { LOAD_VALUES } from '../measures/load-values.ts';
@@ -27,7 +27,10 @@ import { readSample } from '../trials/values.ts';
 
 /** One measure at one grid point. */
 export interface Row
-  extends Sample, Pick<GridPointResults, 'labels' | 'measured'>, Pick<MeasureStatistics, 'latencyParts'> {
+  extends
+    Sample,
+    Pick<GridPointResults, 'labels' | 'measured' | 'changedRules'>,
+    Pick<MeasureStatistics, 'latencyParts'> {
   /** Null if the trials that timed out or gave no value leave it unknown. */
   readonly median: number | null;
   /** A lower bound of the median. Null if a trial has no value. */
@@ -53,6 +56,8 @@ export interface Row
   readonly withOmittedNode: number;
   /** For the time of a failover: the number of trials in which a healthy leader was also deposed. */
   readonly deposed: number;
+  /** With a changed rule: the number of trials in which a node stopped on an error. */
+  readonly withFailedNode: number;
   /** The distinct reasons why trials gave no value. A reason is undefined if a step failed, or if it is unknown. */
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
@@ -112,6 +117,7 @@ export function readRow(labels: Row['labels'], trials: readonly TrialResult[], m
     partitioned: countStored(ENDS_PARTITIONED),
     withOmittedNode: countStored(ENDS_WITH_OMITTED_NODE),
     deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
+    withFailedNode: countStored(FAILED_NODES),
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
     overload: isDoubtful ? undefined : overload,

@@ -80,6 +80,11 @@ export function writeConclusion(
   const hasLatencies = overloads.length > 0 && rates.length > 0 && toLatencyWording(measure) !== undefined;
   return [
     ...otherRows.map(describeLostWrites),
+    describeTrials(
+      rows,
+      ({ withFailedNode }) => withFailedNode,
+      'had a node that stopped on an error, such as a failed assertion',
+    ),
     describeOutages(leading),
     ...overloads,
     // If the other rows are alike, the rows that did not finish are the finding.

@@ -1,5 +1,6 @@
 /** Selects the data and the default labels of an experiment's figure. */
 import { describeMeasuredTimes, describeSafety, describeUnanswered } from '../model/caveats.ts';
+import { describeExperimentRules, formatPointRules } from '../model/changed-rules.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import type { ExperimentFigureKind } from '../model/figure-choice.ts';
 import { labelLowerBounds } from '../model/lower-bounds.ts';
@@ -43,7 +44,9 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const { title = measure, unit = '' } = summary ?? {};
   const quantity = withUnit(title, unit);
   const limits = (results.limits[measure] ?? []).map(({ text }) => text);
-  const caveats = isOnScreen ? [] : [...(results.clientNotes[measure] ?? []), ...limits];
+  const caveats = isOnScreen
+    ? []
+    : [...describeExperimentRules(points, results.names), ...(results.clientNotes[measure] ?? []), ...limits];
   const facts = [
     describeSamples(samples, results, capitalize(labelLowerBounds(measure))),
     describeUnanswered(points, summary, formatPointValues),
@@ -92,6 +95,7 @@ function plotDistributions(
   const series = samples.map(({ point, sample }) => ({
     ...(kind === 'boxes' ? findBoxEnds(sample) : findCurveEnd(sample)),
     name: formatPointValues(point),
+    ...(point.changedRules && { changedRules: formatPointRules(point) }),
     points: (kind === 'boxes' ? buildBox(sample) : buildCdf(sample, hasBands)).map((one) =>
       addCaveats(one, point, measure),
     ),

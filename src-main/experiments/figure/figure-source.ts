@@ -1,4 +1,5 @@
 /** What the plots of an experiment are made from. */
+import { formatPointRules } from '../model/changed-rules.ts';
 import type { FigureChoice } from '../model/figure-choice.ts';
 import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
 import type { Sample } from '../statistics/sample.ts';
@@ -40,7 +41,7 @@ export type FigurePlot = Omit<Figure, 'title' | 'note'> & { readonly marks: read
 
 export function addCaveats(
   point: FigurePoint,
-  { figures, overload }: GridPointResults,
+  { figures, overload, changedRules }: GridPointResults,
   measure: string,
 ): FigurePoint {
   const unansweredShare = figures[measure]?.unansweredShare;
@@ -48,5 +49,6 @@ export function addCaveats(
     ...point,
     ...(unansweredShare !== undefined && { unansweredShare }),
     ...(overload && { overloadedTrials: overload.trials }),
+    ...(changedRules && { changedRules: formatPointRules({ changedRules }) }),
   };
 }

@@ -30,6 +30,8 @@ export interface FigurePoint {
   readonly unansweredShare?: number | null;
   /** The number of trials that did not sustain their load, if there are any. Only the CSV shows it. */
   readonly overloadedTrials?: number;
+  /** The changed rules of the grid point, if it has any. Only the CSV shows them. */
+  readonly changedRules?: string;
   /** Explains a lower bound, to which a dashed line then leads. The CSV ignores it. */
   readonly remark?: string;
   /** The text beside the point, such as `4 of 30`, which takes the place of its error bar. The CSV ignores it. */
@@ -53,6 +55,8 @@ export interface FigureSeries {
   readonly cutOff?: number;
   /** For a box with `cutOff`: the largest value that any trial reached, which is a lower bound of the maximum. */
   readonly reached?: number;
+  /** As for a point. A distribution has them here, because it may consist of only its `cutOff`. */
+  readonly changedRules?: string;
 }
 
 export interface Figure {
@@ -115,25 +119,32 @@ export function renderFigureCsv(figure: Figure): string {
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   const hasShares = series.some(({ points }) => points.some((point) => 'unansweredShare' in point));
   const hasOverloads = series.some(({ points }) => points.some(({ overloadedTrials }) => overloadedTrials));
+  const hasRules = series.some(
+    (one) => one.changedRules ?? one.points.some(({ changedRules }) => changedRules),
+  );
   const toCell = (value = NaN): number | null => (Number.isFinite(value) ? value : null);
-  const rowsOf = (name: string, points: readonly FigurePoint[]) =>
-    points.map(({ x, y, low, high, atLeast, unansweredShare = null, overloadedTrials = 0 }) => [
-      name,
-      kind !== 'bars' && categories.length > 0 ? (categories[x] ?? null) : toCell(x),
-      kind === 'bars' ? (categories[y] ?? null) : toCell(y),
-      ...(hasBounds ? [toCell(low), toCell(high)] : []),
-      ...(hasShares ? [unansweredShare] : []),
-      ...(hasOverloads ? [overloadedTrials] : []),
-      ...(hasUnknown ? [toCell(atLeast)] : []),
-    ]);
-  const rows = series.flatMap(({ name, points, published = [] }) => [
-    ...rowsOf(toCsvName(name), points),
+  const rowsOf = (name: string, points: readonly FigurePoint[], rules = '') =>
+    points.map(
+      ({ x, y, low, high, atLeast, unansweredShare = null, overloadedTrials = 0, changedRules = rules }) => [
+        name,
+        kind !== 'bars' && categories.length > 0 ? (categories[x] ?? null) : toCell(x),
+        kind === 'bars' ? (categories[y] ?? null) : toCell(y),
+        ...(hasBounds ? [toCell(low), toCell(high)] : []),
+        ...(hasShares ? [unansweredShare] : []),
+        ...(hasOverloads ? [overloadedTrials] : []),
+        ...(hasRules ? [changedRules] : []),
+        ...(hasUnknown ? [toCell(atLeast)] : []),
+      ],
+    );
+  const rows = series.flatMap(({ name, points, published = [], changedRules }) => [
+    ...rowsOf(toCsvName(name), points, changedRules),
     ...rowsOf(`${toCsvName(name)}, published`, published),
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
   if (hasShares) header.push('Share of unanswered writes');
   if (hasOverloads) header.push('Overloaded trials');
+  if (hasRules) header.push('Changed rules');
   if (hasUnknown) header.push('At least');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));

@@ -36,6 +36,9 @@ export const FAILOVER_TIMES: ReadonlySet<string> = new Set(['leaderless', 'elect
  */
 export const DEPOSED_LEADERS = 'deposedLeaders';
 
+/** A trial with a changed rule stores under this name how many nodes stopped on an error. It stores no 0. */
+export const FAILED_NODES = 'failedNodes';
+
 /** The events with which a fault takes effect. */
 const FAULT_EFFECTS: ReadonlySet<EventKind> = new Set(['fault-started', 'fault-applied']);
 

@@ -2,6 +2,7 @@
  * The registry of all measures, the quantities that experiments can report. Their definitions are in
  * `definitions.ts` and their queries in `sql.ts`.
  */
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 import { OperationLog } from '../../trace/model/load/operation-log.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
@@ -9,7 +10,7 @@ import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { toClientValues } from './clients.ts';
-import { FailoverMetricsCollector } from './elections.ts';
+import { FAILED_NODES, FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
 import type { MeasuredValue } from './measured-value.ts';
 import { MessageRateCollector } from './message-rate.ts';
@@ -296,11 +297,14 @@ export class MeasureCollector {
   readonly #log = new OperationLog();
   readonly #failovers: FailoverMetricsCollector;
   readonly #messages: MessageRateCollector | undefined;
+  readonly #hasChangedRules: boolean;
+  #failedNodes = 0;
   #latestNs: Nanoseconds = 0;
 
   /** @param options The protocol options of the trial. */
   constructor(ids: readonly string[], options: object) {
     this.#ids = ids;
+    this.#hasChangedRules = readChangedRules(options) !== undefined;
     this.#failovers = new FailoverMetricsCollector(options);
     this.#messages = ids.includes('clusterMessages') ? new MessageRateCollector() : undefined;
     // `run-stopped` marks the end of a trial that has no `end` command.
@@ -317,6 +321,8 @@ export class MeasureCollector {
     if (this.#log.history.end === undefined) {
       if (FailoverMetricsCollector.kinds.has(event.kind)) this.#failovers.feed(event);
       this.#messages?.feed(event);
+      if (event.kind === 'process-exited' && event.reason === 'failed' && /^n\d/.test(event.node))
+        this.#failedNodes++;
     }
     this.#log.feed(event);
     this.#latestNs = event.atNs;
@@ -338,6 +344,7 @@ export class MeasureCollector {
     const clients = this.#log.measure(this.#failovers.listOutages(endNs), endNs, this.#failovers.elections);
     const all: Record<string, MeasuredValue> = {
       lostWrites,
+      [FAILED_NODES]: this.#hasChangedRules ? this.#failedNodes : 0,
       ...toClientValues(this.#log, clients),
       ...this.#failovers.read(clients.window),
       ...this.#messages?.read(clients.window),

@@ -5,7 +5,7 @@ import {
   ENDS_WITH_OMITTED_NODE,
   ENDS_WITHOUT_QUORUM,
 } from '../model/results.ts';
-import { DEPOSED_LEADERS, FAILOVER_TIMES } from './elections.ts';
+import { DEPOSED_LEADERS, FAILED_NODES, FAILOVER_TIMES } from './elections.ts';
 import {
   getOperationKind,
   getPartNames,
@@ -49,6 +49,7 @@ export function selectStoredValues(
         )
       : []),
     ...(ids.some((id) => FAILOVER_TIMES.has(id)) && all[DEPOSED_LEADERS] ? [DEPOSED_LEADERS] : []),
+    ...(all[FAILED_NODES] ? [FAILED_NODES] : []),
   ];
   return Object.fromEntries(
     [...always, ...ifPresent.filter((name) => name in all)].map((name) => [name, all[name] ?? null]),

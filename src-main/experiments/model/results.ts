@@ -300,6 +300,8 @@ export interface GridPointResults extends TrialChecks {
   readonly labels: Readonly<Record<string, ParameterValue>>;
   /** Absent for the lab's own nodes. */
   readonly system?: TrialSystem;
+  /** The rules that the scenario changes, at its start or in a step. Absent if it changes none. */
+  readonly changedRules?: readonly { readonly name: string; readonly expression: string }[];
   /** The number of trials that produced a value for the primary measure. */
   readonly trials: number;
   /** The number of trials that timed out or gave only a lower bound of the primary measure. */

@@ -77,7 +77,7 @@ export function writeRulesExperiment(
   const lines = [
     'format: quorum-lab/experiment',
     'version: 1',
-    `title: ${noun} of ${formatParameterValue('protocol', protocol)} with the standard and the changed ${names.length > 2 ? 'rules' : subject}`,
+    `title: ${noun} of ${formatParameterValue('protocol', protocol)} with ${names.length > 1 ? 'changed rules' : `a changed ${subject}`}`,
     'description: >-',
     ...listLines('description', '  '),
     '',
@@ -142,7 +142,7 @@ function planWrites(protocol: ProtocolId): Comparison {
         steps: ['{ after: 500ms, workload: { clients: 1 } }', '{ after: 2s, end: run }'],
       },
     ],
-    settings: ['trials: 20', 'quantiles: [50]', 'measures: [writeLatency, writeLatencyP99, throughput]'],
+    settings: ['trials: 10', 'quantiles: [50]', 'measures: [writeLatency, writeLatencyP99, throughput]'],
   };
 }
 

@@ -5,6 +5,8 @@
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
+import { isStandardExpression } from '../../consensus/changed-rules/catalog.ts';
+import { validateRules } from '../../consensus/changed-rules/changed-rules.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols/protocols.ts';
@@ -37,10 +39,13 @@ import {
 } from './parameters.ts';
 import { findUserDocument } from '../../runtime/user-documents.ts';
 import { listPublishedCurveSets, readPublishedCurves, type PublishedCurve } from './published.ts';
+import { listRuleFields } from './scenario-texts.ts';
 import { describeUnknownWord, reportFlaw, type FieldFlaw, type Flaw } from '../../scenarios/problems/flaw.ts';
 import { parseOrFindFlaw, readPath } from '../../scenarios/problems/schema-flaw.ts';
 
 const POINTS_MAX = 1_000;
+/** A longer expression does not fit into a sentence, a table or a legend. */
+const RULE_LABEL_CHARS_MAX = 24;
 
 export interface ExperimentGridPoint {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
@@ -116,7 +121,29 @@ export function buildGridPoints(
   checkMeasures(fields, points, overridden.omittedMeasures ?? [], context);
   checkLeader(fields, points, context);
   if (overridden.engine !== true) checkEngine(fields, points, context);
-  return points;
+  return Object.keys(grid)
+    .filter((name) => Array.isArray(grid[name]) && !Object.hasOwn(fields.onlySimulated, name))
+    .reduce(numberLongRules, points);
+}
+
+/**
+ * If a listed parameter has a long rule among its values, labels them `standard`, `#2` and so on, by their position in
+ * the list. The results quote each changed rule beside its label.
+ */
+function numberLongRules(points: ExperimentGridPoint[], parameter: string): ExperimentGridPoint[] {
+  const readLabel = ({ labels }: ExperimentGridPoint): string => String(labels[parameter]);
+  const findRule = (point: ExperimentGridPoint) =>
+    listRuleFields(point.scenario).find(({ expression }) => expression === readLabel(point));
+  if (!points.some((point) => readLabel(point).length > RULE_LABEL_CHARS_MAX && findRule(point)))
+    return points;
+  const values = [...new Set(points.map(readLabel))];
+  const standard = points
+    .map(findRule)
+    .find((rule) => rule && isStandardExpression(rule.name, rule.expression))?.expression;
+  return points.map((point) => {
+    const label = readLabel(point) === standard ? 'standard' : `#${values.indexOf(readLabel(point)) + 1}`;
+    return { ...point, labels: { ...point.labels, [parameter]: label } };
+  });
 }
 
 /**
@@ -260,9 +287,12 @@ function scenarioAt(
   const filled = filling.fill(base.value);
   for (const name of filling.used) used.add(name);
   const [unknown] = filling.unknown;
-  const report = (flaw: FieldFlaw): undefined => {
-    const inGrid =
-      flaw.word === undefined ? undefined : findInGrid(base.value, flaw, fields.grid ?? {}, labels);
+  const locate = (flaw: FieldFlaw): PropertyKey[] | undefined =>
+    findInGrid(base.value, flaw, fields.grid ?? {}, labels);
+  const report = (
+    flaw: FieldFlaw,
+    inGrid = flaw.word === undefined ? undefined : locate(flaw),
+  ): undefined => {
     const isOverride = flaw.path.length > 0 && readPath(fields.with, flaw.path) !== undefined;
     reportFlaw(context, { ...flaw, path: inGrid ?? [...(isOverride ? ['with'] : base.path), ...flaw.path] });
   };
@@ -270,6 +300,13 @@ function scenarioAt(
     return void reportFlaw(context, { ...unknown, path: [...base.path, ...unknown.path] });
   const where = Object.entries(labels).map(([name, value]) => `${name} ${value}`);
   const there = where.length === 0 ? '' : ` (at ${where.join(', ')})`;
+  // The schema would not check the rules in nested steps, and does not know which value of the grid is wrong.
+  for (const { path, name, expression } of listRuleFields(filled)) {
+    const message = validateRules({ [name]: expression }, [name]);
+    if (message === undefined) continue;
+    const inGrid = locate({ path, message });
+    return report({ path, message: inGrid ? message : message + there }, inGrid);
+  }
   const read = parseOrFindFlaw(scenarioSchema, filled);
   if (read.flaw !== undefined) return report({ ...read.flaw, message: read.flaw.message + there });
   return { scenario: read.data, text: stringify(filled) };
@@ -278,7 +315,7 @@ function scenarioAt(
 /** Returns the path in the grid of a wrong value, if a placeholder put that value into the scenario. */
 function findInGrid(
   template: unknown,
-  { path, isKey }: FieldFlaw,
+  { path, isKey, word }: FieldFlaw,
   grid: ParameterGrid,
   labels: ParameterCombination['labels'],
 ): PropertyKey[] | undefined {
@@ -286,9 +323,11 @@ function findInGrid(
     const value = readPath(template, path.slice(0, depth));
     if (typeof value !== 'string' || !SINGLE_PLACEHOLDER_PATTERN.test(value)) continue;
     const [name = '', ...inner] = value.slice(1, -1).split('.');
-    return Array.isArray(grid[name])
-      ? ['grid', name]
-      : ['grid', name, String(labels[name]), ...inner, ...path.slice(depth)];
+    const given = grid[name];
+    if (!Array.isArray(given)) return ['grid', name, String(labels[name]), ...inner, ...path.slice(depth)];
+    // Without a wrong word to mark, only the index tells the values apart.
+    const at = expandGrid({ [name]: given }).findIndex((one) => one.labels[name] === labels[name]);
+    return word === undefined ? ['grid', name, at] : ['grid', name];
   }
   return undefined;
 }

@@ -66,6 +66,7 @@ export const RESULTS_TABLES = [
     --   endsPartitioned: 1 if enough of them were running; endsWithOmittedNode: 1 if the partition's groups omit a node
     --   a latency's name with Queued or Answer: its wait for a free client, and the cluster's answer, in ms
     --   deposedLeaders: how often a timeout deposed a connected leader, outside the measured failover
+    --   failedNodes: with a changed rule, how many nodes stopped on an error
     --   loadPerSecond: the rate of the workload
     --   loadTrend: if operations were still queued at the end, 0 (draining), 1 (saturated), 2 (blocked) or 3 (rising)
     --   loadClients, loadDue, loadSent, loadReachedPerSecond, loadReadShare: the other fields of that

@@ -21,7 +21,7 @@ import { computeDistanceToQuantiles } from '../statistics/sample-tests.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
-import type { ExperimentGridPoint } from './grid-points.ts';
+import type { GridPointOutline } from './grid-points.ts';
 import {
   summarizeLatencyParts,
   summarizeMeasuredTime,
@@ -30,6 +30,7 @@ import {
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ResultsFile } from './results-file.ts';
 import { describeUnmet } from './rule-checks.ts';
+import { readScenarioRules } from './scenario-texts.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
 import { readSample, summarizeUnanswered } from './values.ts';
@@ -78,7 +79,7 @@ export function summarizeExperiment(
  */
 export function summarizeGridPoint(
   { measures, quantiles, trials: rule, closedForm }: SummarisedExperiment,
-  { labels, values: parameters, published }: Pick<ExperimentGridPoint, 'labels' | 'values' | 'published'>,
+  { labels, values: parameters, published, text }: GridPointOutline,
   trials: readonly TrialResult[],
   against: BaselineGridPointTrials | null,
 ): GridPointSummary {
@@ -103,7 +104,9 @@ export function summarizeGridPoint(
     const counts = readSample(trials, id);
     return name === undefined ? [] : [[name, countAbove(counts, 0) / countValues(counts)]];
   });
-  const expected = closedForm && predictSplitVoteRate(closedForm, parameters);
+  const rules = readScenarioRules(text);
+  // The closed form assumes the standard rules.
+  const expected = closedForm && !rules.changedRules && predictSplitVoteRate(closedForm, parameters);
   if (typeof expected === 'number') rates.push([PREDICTED_SPLIT_VOTE_RATE_INFO.rate, expected]);
   const isLoose =
     typeof rule === 'object' &&
@@ -111,6 +114,7 @@ export function summarizeGridPoint(
     !isMedianConfidenceIntervalNarrow(trials, first, rule.medianWithin);
   return {
     labels,
+    ...rules,
     trials: countValues(primary),
     censored: primary.bounds.length,
     censoredAt: primary.bounds[0] ?? null,

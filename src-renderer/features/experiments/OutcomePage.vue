@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue';
 import {
+  describeExperimentRules,
   describeRepeatsAfterSleep,
   describeSplitRates,
   describeUnanswered,
@@ -58,6 +59,7 @@ const remarks = computed(() =>
     .filter(Boolean)
     .join(' '),
 );
+const rules = computed(() => describeExperimentRules(store.points, store.outcome?.names ?? {}));
 const limits = computed(() => store.outcome?.limits[store.measure]?.map(({ text }) => text).join(' '));
 const measured = computed(() => describeMeasuredTimes(store.points));
 const realRun = computed(() => store.outcome?.realRuns[store.measure]);
@@ -95,6 +97,7 @@ async function showTrial(point: number, value?: number): Promise<void> {
       {{ conclusion[0] }}
     </h2>
     <p v-if="remarks" class="mb-1 text-t2" data-testid="remarks">{{ remarks }}</p>
+    <p v-for="rule in rules" :key="rule" class="mb-1 wrap-anywhere" data-testid="changed-rule">{{ rule }}</p>
     <ExpectationsNote />
     <FailureNote />
     <ChangesNote :changes="store.outcome" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
+  describeExperimentRules,
   formatPointValues,
   withUnit,
   formatMeasureAmount,
@@ -37,6 +38,7 @@ const BARS_MAX = 64;
 
 const name = computed(() => (store.focus ? formatGridPointName(store.focus) : ''));
 const title = computed(() => (store.focus ? formatPointValues(store.focus) : ''));
+const rules = computed(() => describeExperimentRules(store.focus ? [store.focus] : [], {}));
 const colour = computed(() => colourOf(store.focus?.point ?? -1) ?? appearance.tokens.colour.follower);
 const dots = computed(() =>
   store.rows.flatMap(({ trial, value, open }) => (value === null ? [] : [{ trial, value, open }])),
@@ -67,7 +69,7 @@ const trialsChart = computed((): ChartDescription => {
     title: `${props.file}, ${title.value}`,
     xLabel: 'Trial',
     yLabel: withUnit(store.measureTitle, store.unit),
-    note: '',
+    note: rules.value.join(' '),
     series: dots.value.some(({ open }) => open)
       ? [
           toSeries('completed', false),
@@ -79,9 +81,10 @@ const trialsChart = computed((): ChartDescription => {
 });
 const phasesChart = computed(() => {
   const isPart = split.value.length < store.rows.length;
-  const caveat = isPart
-    ? `${split.value.length} of ${formatCount(store.rows.length)} trials: the slowest of those selected.`
-    : undefined;
+  const part = isPart
+    ? [`${split.value.length} of ${formatCount(store.rows.length)} trials: the slowest of those selected.`]
+    : [];
+  const caveat = [...rules.value, ...part].join(' ') || undefined;
   const bars = split.value.map(({ trial, parts }) => ({
     name: String(trial),
     durations: [parts['detection'] ?? 0, parts['campaign'] ?? 0, parts['firstCommit'] ?? null],

@@ -1,6 +1,8 @@
 import {
+  CHANGED_RULES_COLUMN,
   formatMeasureValue,
   formatPercent,
+  formatPointRules,
   formatPointValues,
   formatPValue,
   formatSystems,
@@ -28,6 +30,7 @@ export function buildStatisticsTable(
   const hasSystems = outcome.systems !== undefined;
   const latency = outcome.measures.find(({ id }) => id === measure)?.latency;
   const hasOverload = points.some(({ overload }) => overload);
+  const hasRules = points.some(({ changedRules }) => changedRules);
   const hasParts = points.some(({ figures }) => figures[measure]?.latencyParts);
   const than = reference === undefined ? '' : formatGridPointName(reference);
   return {
@@ -67,6 +70,7 @@ export function buildStatisticsTable(
         read: formatMeasureValue,
       })),
       ...(event ? [{ name: `trials with ${event.noun}`, read: formatCount }] : []),
+      ...(hasRules ? [{ name: CHANGED_RULES_COLUMN }] : []),
     ],
     rows: points.map((point) => {
       const found = point.figures[measure];
@@ -97,6 +101,7 @@ export function buildStatisticsTable(
             : []),
           ...(hasParts ? [found?.latencyParts?.queuedMs ?? null, found?.latencyParts?.answerMs ?? null] : []),
           ...(event ? [found?.affected ?? null] : []),
+          ...(hasRules ? [formatPointRules(point)] : []),
         ],
         title: formatPointValues(point),
         go: () => choose(point.point),

@@ -1,4 +1,6 @@
 import {
+  CHANGED_RULES_COLUMN,
+  formatPointRules,
   formatSystems,
   UNANSWERED_READ_SHARE,
   UNANSWERED_SHARE,
@@ -28,6 +30,7 @@ export async function buildTrialsTable(
     ...[...new Set(shares)].map((id) => ({ id, unit: 'count' })),
   ];
   const hasSystems = outcome?.systems !== undefined;
+  const hasRules = outcome?.points.some(({ changedRules }) => changedRules);
   const rows = new Map<string, { cells: TableCell[] }>();
   for (let from = 0; from < measures.length; from += MEASURES_MAX) {
     const asked = measures.slice(from, from + MEASURES_MAX).map(({ id }) => id);
@@ -40,7 +43,11 @@ export async function buildTrialsTable(
         throw new Error(
           `Only the first ${formatCount(trials.length)} of ${formatCount(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
         );
-      const { labels = {}, system } = outcome?.points.find((one) => one.point === point) ?? {};
+      const {
+        labels = {},
+        system,
+        changedRules = [],
+      } = outcome?.points.find((one) => one.point === point) ?? {};
       const bounds = asked.map((measure) => new Set(open[measure]));
       for (const [at, trial] of trials.entries()) {
         const key = `${point} ${trial}`;
@@ -48,6 +55,7 @@ export async function buildTrialsTable(
           cells: [
             ...parameters.map((name) => String(labels[name] ?? '')),
             ...(hasSystems ? [formatSystems([system])] : []),
+            ...(hasRules ? [formatPointRules({ changedRules })] : []),
             trial,
             bounds[0]?.has(at) ? 'yes' : 'no',
           ],
@@ -62,9 +70,14 @@ export async function buildTrialsTable(
   }
   const names = measures.map(({ id, unit }) => (unit === 'count' ? id : `${id} ${unit}`));
   return {
-    columns: [...parameters, ...(hasSystems ? ['ran on'] : []), 'trial', 'given up', ...names].map(
-      (name) => ({ name }),
-    ),
+    columns: [
+      ...parameters,
+      ...(hasSystems ? ['ran on'] : []),
+      ...(hasRules ? [CHANGED_RULES_COLUMN] : []),
+      'trial',
+      'given up',
+      ...names,
+    ].map((name) => ({ name })),
     rows: [...rows.values()],
   };
 }

@@ -48,7 +48,7 @@ function sourceOf(rows: Row[], choice: FigureChoice = {}, title = 'A study') {
     })) as unknown as TrialResult[];
     const summary = summarizeGridPoint(
       experiment,
-      { labels, values: {}, published: undefined },
+      { labels, values: {}, text: '', published: undefined },
       trials,
       null,
     );

@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue';
 import {
   countValues,
+  describeExperimentRules,
   estimateObservedCdf,
   formatPointValues,
   isCensoredMeasure,
@@ -39,6 +40,7 @@ export function useHistogram(): ComputedRef<ChartDescription> {
       ? 'The bins are estimated, because some trials timed out.'
       : 'Lower bounds are in no bin.';
     const notes = [
+      ...describeExperimentRules(shownPoints, store.outcome?.names ?? {}),
       ...(store.outcome?.clientNotes[store.measure] ?? []),
       ...(store.outcome?.limits[store.measure] ?? []).map(({ text }) => text),
       ...(curves.some(({ hasBounds }) => hasBounds) ? [omitted] : []),

@@ -1,5 +1,5 @@
 /** The ready-made studies of the Experiments view. Each entry is one card. */
-import { Gauge, GitCompareArrows, Network, Server, Timer, TrendingUp, Vote } from '@lucide/vue';
+import { Gauge, GitCompareArrows, Hourglass, Network, Server, Timer, TrendingUp, Vote } from '@lucide/vue';
 import type { Component } from 'vue';
 import { THROUGHPUT_AXIS, TIMEOUT_COMPARISON_TRIALS } from '../../../../src-main/api/index.ts';
 import CompareTimeouts from '../CompareTimeouts.vue';
@@ -46,6 +46,14 @@ export const STUDIES: readonly Study[] = [
     takes: 'About 5 seconds',
     page: CompareTimeouts,
     button: 'Compare two ranges',
+  },
+  {
+    id: 'timeout-policies',
+    icon: Hourglass,
+    text: 'Should a candidate retry sooner or back off?',
+    measures: 'The time to elect a new leader with four timeout policies from the paper Raft Refloated.',
+    takes: 'About 10 seconds',
+    preset: { name: 'timeout-policies', trials: 100 },
   },
   {
     id: 'plan',

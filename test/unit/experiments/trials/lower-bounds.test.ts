@@ -12,7 +12,7 @@ const toTrials = (all) =>
 const summarize = (measures, all) =>
   summarizeGridPoint(
     { measures, quantiles: [50], trials: all.length },
-    { labels: {}, values: {} },
+    { labels: {}, values: {}, text: '' },
     toTrials(all),
     null,
   ).figures;

@@ -16,7 +16,7 @@ function trialsOf(values: readonly MeasuredValue[]): TrialResult[] {
   }));
 }
 const asked = { measures: ['election' as const, 'splitVotes' as const], quantiles: [50, 90], trials: 100 };
-const point = { labels: {}, values: {}, published: undefined };
+const point = { labels: {}, values: {}, text: '', published: undefined };
 const against = (values: readonly MeasuredValue[]) =>
   new BaselineGridPointTrials(trialsOf(values), asked.measures);
 

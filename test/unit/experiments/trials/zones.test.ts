@@ -126,7 +126,7 @@ describe('leaderChanges', () => {
     const experiment = createExperiment(['leaderChanges'], scenarioOf());
     const trial = await runSimulatedTrial(experiment, { point: 0, number: 1 });
     const trials = [0, 0, 0, 2].map((leaderChanges) => ({ ...trial, readings: { leaderChanges } }));
-    expect(summarizeGridPoint(experiment, { labels: {}, values: {} }, trials, null)).toMatchObject({
+    expect(summarizeGridPoint(experiment, { labels: {}, values: {}, text: '' }, trials, null)).toMatchObject({
       trials: 4,
       failed: 0,
       rates: { leaderChangeRate: 0.25 },
