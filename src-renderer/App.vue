@@ -54,6 +54,7 @@ import { useTourStore } from './features/tour/tour-store.ts';
 import TourPanel from './features/tour/TourPanel.vue';
 import { createWhatIfCommands } from './features/what-if/what-if-commands.ts';
 import AlignmentBar from './shell/AlignmentBar.vue';
+import ChangedRulesBar from './components/ChangedRulesBar.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import DropArea from './shell/DropArea.vue';
 import NavigationRail from './shell/NavigationRail.vue';
@@ -158,6 +159,7 @@ onUnmounted(() => {
         <RunNotices />
         <template v-if="showsRun">
           <AlignmentBar />
+          <ChangedRulesBar v-if="view.name !== 'compare'" />
           <ViolationBar v-if="!why.isPlaying" />
         </template>
         <div class="relative flex min-h-0 flex-1">

@@ -228,6 +228,14 @@ export {
   formatResultsAsCsv,
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
+export {
+  findRunRules,
+  hasChangedRule,
+  pickChangedRules,
+  type ChangedRulesField,
+} from '../trace/model/run-rules.ts';
+export { describeChangedRules, listChangedRuleNotes } from '../trace/wording/describe-changed-rules.ts';
+export { listSuspendedChecks } from '../checks/model/suspended-checks.ts';
 export { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 export type * from './document-types.ts';
 export { DOCUMENT_KINDS, type DocumentKind } from '../text/file-formats.ts';

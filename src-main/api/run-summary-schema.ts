@@ -1,5 +1,6 @@
 /** The parts of a run's summary that are stored in the data folder. */
 import { z } from 'zod';
+import { CHANGEABLE_RULE_NAMES } from '../consensus/changed-rules/catalog.ts';
 
 export const savedRunSummarySchema = z.object({
   runId: z.string(),
@@ -11,6 +12,16 @@ export const savedRunSummarySchema = z.object({
   protocol: z.string(),
   /** Absent for the lab's own nodes, and for imports from other tools. */
   system: z.object({ id: z.string(), name: z.string(), version: z.string() }).optional(),
+  changedRules: z
+    .array(
+      z.object({
+        name: z.enum(CHANGEABLE_RULE_NAMES),
+        expression: z.string(),
+        fromNs: z.number().exactOptional(),
+      }),
+    )
+    .readonly()
+    .exactOptional(),
   profile: z.string(),
   events: z.number(),
   messages: z.number(),

@@ -2,6 +2,7 @@
 import type { RunId, RunSummary } from './contract.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import { getNamedSystem } from '../trace/model/coverage/run-system.ts';
+import { pickChangedRules } from '../trace/model/run-rules.ts';
 
 export function summarizeRun(info: TraceInfo): RunSummary {
   const system = getNamedSystem(info);
@@ -15,6 +16,7 @@ export function summarizeRun(info: TraceInfo): RunSummary {
     nodes: info.nodes.length,
     protocol: info.protocol,
     ...(system && { system }),
+    ...pickChangedRules(info),
     profile: info.profile,
     events: info.events,
     messages: info.messages,

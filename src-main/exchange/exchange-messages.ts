@@ -8,6 +8,7 @@ import type { IncidentSummary } from '../formats/model/incidents.ts';
 import type { ReportFormat, ReportSection } from '../formats/model/report-formats.ts';
 import type { ImportedFile } from '../formats/files/input-files.ts';
 import type { MissingEventsFlag } from '../trace/model/missing-events.ts';
+import type { ChangedRulesField } from '../trace/model/run-rules.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -81,7 +82,7 @@ export interface ImportExportProgress {
   readonly total: number;
 }
 
-export interface ExportOutcome extends MissingEventsFlag {
+export interface ExportOutcome extends MissingEventsFlag, ChangedRulesField {
   /** The size of the output. */
   readonly bytes: number;
   /** The number of events. */

@@ -25,6 +25,7 @@ import { TraceRedactor } from './redaction/redaction.ts';
 import { writeShiViz } from './shiviz/shiviz-format.ts';
 import { pickMissingEventsFlag } from '../trace/model/missing-events.ts';
 import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
+import { pickChangedRules } from '../trace/model/run-rules.ts';
 
 const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   ndjson: writeNativeFormat,
@@ -93,7 +94,12 @@ export function exportTrace(
         return output;
       };
       const output = out === '-' ? writeStandardOutput(work) : writeExportAtomically(planned, part, work);
-      return { bytes: output.bytes, events: from.info.events, ...pickMissingEventsFlag(info) };
+      return {
+        bytes: output.bytes,
+        events: from.info.events,
+        ...pickMissingEventsFlag(info),
+        ...pickChangedRules(info),
+      };
     })();
   } catch (error) {
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;

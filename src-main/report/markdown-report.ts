@@ -22,7 +22,13 @@ import {
   formatCell,
   layoutEffectTable,
 } from '../explain/summary-layout/effect-table.ts';
-import { getRuleOutcome, readImportSummary, replaceUnprintable, MISSING_EVENTS_NOTE } from '../api/index.ts';
+import {
+  getRuleOutcome,
+  readImportSummary,
+  replaceUnprintable,
+  MISSING_EVENTS_NOTE,
+  listChangedRuleNotes,
+} from '../api/index.ts';
 import {
   describeOmittedFindings,
   groupFindings,
@@ -43,6 +49,7 @@ export function renderMarkdownReport(data: ReportData<string>): string {
     `# ${escapeMarkdown(summary.headline)}`,
     escapeMarkdown([summary.outcome, ...summary.facts].join(' ')),
     ...(summary.caveats.length > 0 ? [escapeMarkdown(summary.caveats.join(' '))] : []),
+    ...listChangedRuleNotes(info).map((note) => `> **${escapeMarkdown(note)}**`),
     ...(info.isMissingEvents ? [`> **${MISSING_EVENTS_NOTE}**`] : []),
     ...summary.alerts.map((text) => `> **${escapeMarkdown(text)}**`),
     ...(warnings.isProminent ? renderWarnings(warnings) : []),

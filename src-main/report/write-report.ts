@@ -51,6 +51,7 @@ import {
   withDisplayNames,
 } from '../trace/model/display-names.ts';
 import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
+import { pickChangedRules } from '../trace/model/run-rules.ts';
 
 type Progress = (at: ImportExportProgress) => void;
 
@@ -140,6 +141,7 @@ async function render(
     const outcome = {
       events: info.events,
       ...pickMissingEventsFlag(info),
+      ...pickChangedRules(info),
       summary: { ...toNodeIds(summary, names), userNotes: await loadUserNotes(ask, info), displayNames },
     };
     // The results name members, and number the incidents of the whole run.

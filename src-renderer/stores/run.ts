@@ -162,11 +162,13 @@ export const useRunStore = defineStore('run', () => {
 
   // A live program may begin to send Raft messages at any time. The snapshot can be ahead of the trace file, so
   // ask once per second until the file has them too.
+  const awaitsRaft = (): boolean =>
+    info.value?.hasNoRaft === true &&
+    snapshot.value?.state.nodes.some(({ term, role }) => term > 0 || role !== 'follower') === true;
+  // A step of a live scenario may change the rule `timeout`, which only the trace shows.
+  const mayChangeRule = computed(() => live.value && /\brules\W+timeout\b/.test(info.value?.scenario ?? ''));
   watch(
-    () =>
-      info.value?.hasNoRaft === true &&
-      snapshot.value?.state.nodes.some(({ term, role }) => term > 0 || role !== 'follower') === true &&
-      Math.ceil(endNs.value / 1e9),
+    () => (awaitsRaft() || mayChangeRule.value) && Math.ceil(endNs.value / 1e9),
     (second) => {
       if (second !== false && runId.value) void loadInfo(runId.value);
     },

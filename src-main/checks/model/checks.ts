@@ -104,7 +104,7 @@ export class InvariantChecker {
     this.#liveness = new LivenessRule(this.#watch);
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
-    for (const { id } of listSuspendedChecks(facts.changedRules)) wanted.delete(id);
+    for (const { id } of listSuspendedChecks(facts)) wanted.delete(id);
     const protocol = INVARIANT_SETS_BY_PROTOCOL[facts.protocol ?? 'raft'];
     const { cluster, sequence, created, versions, forced, outside, coverage, findings } = this.#watch;
     const common = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness];

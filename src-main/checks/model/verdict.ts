@@ -12,6 +12,8 @@ import type { WitnessReport } from './linearizability/witness.ts';
 import type { StaleReadStatistics } from './staleness.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { MissingEventsFlag } from '../../trace/model/missing-events.ts';
+import type { ChangedRulesField } from '../../trace/model/run-rules.ts';
+import type { SuspendedCheck } from './suspended-checks.ts';
 
 /** One of the events that prove a violation. */
 export interface EvidenceEvent {
@@ -88,7 +90,7 @@ export interface LinearizabilityVerdict extends Pick<
 }
 
 /** Includes the findings that only the run could make. Print it through `toRunVerdict`. */
-export interface TraceCheckResult extends MissingEventsFlag {
+export interface TraceCheckResult extends MissingEventsFlag, ChangedRulesField {
   /** The protocol of the run, which determines the terminology of the violations. */
   readonly protocol: string;
   /** The run's system. Absent for the lab's own nodes and for imports. */
@@ -101,6 +103,8 @@ export interface TraceCheckResult extends MissingEventsFlag {
   /** What the trace records. A rule that needs evidence that was not recorded gets the verdict `unknown`. */
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
+  /** The checks that do not apply because of `changedRules`, if there are any. `rules` leaves them out. */
+  readonly suspendedChecks?: readonly SuspendedCheck[];
   readonly linearizability: LinearizabilityVerdict;
   /**
    * For reads that allow stale values, how far behind the answers were. Null if there were no such reads, or the

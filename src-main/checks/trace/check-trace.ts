@@ -26,7 +26,7 @@ import { hasTimesOfDay } from '../../trace/model/coverage/coverage.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
-import { queryFindings } from '../../trace/reader/queries/overview.ts';
+import { queryFindings, queryChangedRules } from '../../trace/reader/queries/overview.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { readAnswers, readCitedKey, readContradictionEvidence, readEvidence } from './evidence.ts';
@@ -40,6 +40,7 @@ import { readRunJsonColumn } from '../../trace/run-row.ts';
 import { MISSING_EVENTS_REASON, pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
 import { readTraceStatus } from '../../trace/reader/status.ts';
 import { toDisplayNames } from '../../trace/model/display-names.ts';
+import { listSuspendedChecks } from '../model/suspended-checks.ts';
 
 interface CheckOptions {
   /** True for an external trace, whose contents are not trusted. */
@@ -152,8 +153,12 @@ function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => vo
   );
   const groups = readGroupTally(database);
   const stored = readTraceStatus(trace);
+  const changed = queryChangedRules(trace);
+  const suspendedChecks = listSuspendedChecks(changed);
   const common = {
     protocol,
+    ...changed,
+    ...(suspendedChecks.length > 0 && { suspendedChecks }),
     ...(system && { system }),
     ...(groups && { groups }),
     coverage,

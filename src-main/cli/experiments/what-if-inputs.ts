@@ -14,6 +14,8 @@ import { listInputNotes, withInputTrace, type InputFlags } from '../traces/impor
 import { withPipedInputs } from '../traces/piped-inputs.ts';
 import { withTraceReader } from '../traces/trace-file.ts';
 import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
+import { findRunRules } from '../../trace/model/run-rules.ts';
 
 interface ModelledInput {
   readonly model: IncidentModel;
@@ -33,16 +35,18 @@ export async function modelInputs(
   if (scenario !== undefined)
     return {
       model: await modelScenario(scenario, request, (flags.fix ?? flags.system) !== undefined),
-      notes: [],
+      notes: listChangedRuleNotes(findRunRules(scenario.scenario.cluster.options)),
     };
   const modelled = withPipedInputs(inputs, (files) =>
     withInputTrace(files, flags, (file, imported) =>
       withTraceReader(file, async (reader, _, traceFile): Promise<ModelledInput> => {
-        const { runId, isMissingEvents } = await reader.query('info', {});
+        const info = await reader.query('info', {});
+        const { runId, isMissingEvents } = info;
         const isInRunFolder = path.basename(path.dirname(traceFile)) === runId;
         return {
           model: await modelRun((name, params) => reader.query(name, params), request),
           notes: [
+            ...listChangedRuleNotes(info),
             ...(isMissingEvents ? [MISSING_EVENTS_NOTE] : []),
             ...(imported ? listInputNotes(imported, false) : []),
           ],

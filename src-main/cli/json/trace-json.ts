@@ -12,6 +12,7 @@ import type { EventProvenance } from '../../trace/model/events.ts';
 import type { MissingEventsFlag } from '../../trace/model/missing-events.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
+import type { ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 export interface DiagnosisJson extends IncidentSummary, MissingEventsFlag {
   /** True with `--redact`. */
@@ -80,7 +81,7 @@ export interface TraceInfoJson extends Omit<TraceInfo, 'nodes' | 'durationNs'> {
   readonly problems: readonly string[];
 }
 
-export interface TraceStateJson extends MissingEventsFlag {
+export interface TraceStateJson extends MissingEventsFlag, ChangedRulesField {
   readonly atNs: number;
   readonly nodes: readonly (Pick<NodeState, 'id' | 'status' | 'role' | 'term' | 'votedFor' | 'leader'> & {
     /** The commit index. Like the next two fields, it is null if the trace does not record it. */
@@ -92,7 +93,7 @@ export interface TraceStateJson extends MissingEventsFlag {
   })[];
 }
 
-export interface TraceEventsJson extends MissingEventsFlag {
+export interface TraceEventsJson extends MissingEventsFlag, ChangedRulesField {
   /** The number of matching events, including those beyond `--limit`. */
   readonly total: number;
   /** Each event also has the common fields and [the fields of its kind](trace-format.md#events). */

@@ -43,7 +43,7 @@ import { type OptionFlags, readOptionFlags, parseEngineFlag } from './option-fla
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, printWarning } from '../output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '../../lab/runs/run-location.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
-import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
+import { withTraceFile } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { tryRemoveFolder } from '../../runtime/busy-files.ts';
@@ -56,6 +56,9 @@ import { listOpeningSentences } from './format-opening.ts';
 import { trySummarize } from './try-summarize.ts';
 import type { ForkJson } from '../json/run-json.ts';
 import { assertTraceReplaceable } from '../earlier-outputs.ts';
+import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
+import { findRunRules } from '../../trace/model/run-rules.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 
 interface ForkFlags extends OptionFlags {
   at: string;
@@ -79,7 +82,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
     await assertTraceReplaceable(flags, [file, flags.scenario]);
     const report = await withTraceFile(file, async (traceFile) => {
       const moment = await readForkPoint(traceFile, atNs, reaper);
-      warnOfMissingEvents(moment.info);
+      if (moment.info.isMissingEvents) printWarning(MISSING_EVENTS_NOTE);
       const replay = engineOf(flags.engine, moment);
       const asked = { flags, forNs, seed, options, reaper };
       return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
@@ -160,6 +163,7 @@ async function inSimulation(
     ok: finding === null,
     engine: 'simulation',
     runId: header.runId,
+    ...findRunRules(header.options),
     forkedFrom: originOf(moment),
     trace: file,
     notRepeated,
@@ -351,6 +355,7 @@ function describe({
   const unmet = (rest.expectations ?? []).filter(({ met }) => !met);
   return [
     `Run ${runId}, forked from "${forkedFrom.title}" at ${formatTimestamp(forkedFrom.atNs, 3)}, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
+    ...listChangedRuleNotes(rest).map((note) => wrapSentences([note])),
     ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),
     same,
     ...(notRestored.length === 0 ? [] : ['Not restored:']),

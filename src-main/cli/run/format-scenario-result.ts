@@ -22,6 +22,8 @@ import { listCallRows } from './format-calls.ts';
 import { listOpeningSentences } from './format-opening.ts';
 import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
 import { formatMeasuredTime } from '../../text/measured-time.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
+import { describeSuspendedChecks } from '../../checks/model/suspended-checks.ts';
 
 interface ResultOptions {
   readonly summary?: RunAccount | undefined;
@@ -40,6 +42,7 @@ export function formatScenarioResult(
   const sentences = [
     ...(summary ? listOpeningSentences(summary, result) : []),
     ...describeRanges(result, summary !== undefined),
+    ...listChangedRuleNotes(result),
   ];
   const caveats = summary ? listCaveats(summary, result) : [];
   const measured = summary ? measuredLines(summary, scenario, listNoticeTexts(result), details) : [];
@@ -65,6 +68,7 @@ export function formatScenarioResult(
       ...describeNodesDown(result),
       ...describeUnknowns(result),
       ...describeBug(scenario, result),
+      ...describeSuspendedChecks(result),
     ],
     details: [
       details ? formatRunDetails(result, summary?.casMismatches) : '',

@@ -111,8 +111,8 @@ function offerRealSystem(name: string, scenario: Scenario, { caveats }: RunAccou
     : [];
 }
 
-function isVariation({ system, protocol, profile, option = [], bug }: RunFlags): boolean {
-  return [system, protocol, profile, bug, ...option].some((value) => value !== undefined);
+function isVariation({ system, protocol, profile, option = [], rule = [], bug }: RunFlags): boolean {
+  return [system, protocol, profile, bug, ...option, ...rule].some((value) => value !== undefined);
 }
 
 function open(name: string, protocol: string | undefined): { scenario: Scenario; text: string } {

@@ -26,6 +26,8 @@ import { SEARCH_VERDICTS, type RunVerdict } from '../../checks/model/run-verdict
 import type { FindingWithEvidence, TraceCheckResult } from '../../checks/model/verdict.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
 import { COLUMNS, formatAnswer, wrapSentences } from '../format-answer.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
+import { describeSuspendedChecks } from '../../checks/model/suspended-checks.ts';
 
 export function formatCheck(check: TraceCheckResult, verdict: RunVerdict, details = false): string {
   const { protocol, staleness, isToldLive } = check;
@@ -55,6 +57,7 @@ export function formatCheck(check: TraceCheckResult, verdict: RunVerdict, detail
       : []),
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),
+    ...describeSuspendedChecks(check),
     ...listCountNotes(verdict),
     ...describeRanges(check),
     ...(check.isRecording
@@ -66,7 +69,7 @@ export function formatCheck(check: TraceCheckResult, verdict: RunVerdict, detail
   ];
   const proofs = groupFindings(findings).flatMap((group) => formatGroup(group, check));
   return formatAnswer({
-    sentences: [describeVerdict(check, verdict)],
+    sentences: [describeVerdict(check, verdict), ...listChangedRuleNotes(check)],
     table: [...proofs, '', formatTextTable([['rule', 'verdict', 'checked'], ...rows])].join('\n').trimStart(),
     caveats,
     details: details ? [wrapSentences(describeWork(check, verdict))] : [],

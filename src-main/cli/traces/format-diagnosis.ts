@@ -26,6 +26,7 @@ import { toDisplayNames } from '../../trace/model/display-names.ts';
 import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
 import { COLUMN_GAP, joinCells } from '../table.ts';
 import { COLUMNS } from '../format-answer.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 
 /** The height of a terminal, less a line for the hint. */
 const LINES = 39;
@@ -63,7 +64,8 @@ export function formatDiagnosis(
   const blocks = [
     [headline, outcome, facts.join(' '), caveats.join(' ')]
       .filter(Boolean)
-      .flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX)),
+      .flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX))
+      .concat(listChangedRuleNotes(summary).flatMap((text) => wrapLines(text, COLUMNS))),
   ];
   const { isProminent } = layoutWarningTable(summary, info);
   const least = isProminent ? WARNINGS_MIN : 1;

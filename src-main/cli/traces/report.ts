@@ -24,7 +24,7 @@ import {
   UsageError,
 } from '../output.ts';
 import { isUtcTimeFlag, parseTimeFlag } from './time-flag.ts';
-import { withTraceFile, withTraceReader, warnOfMissingEvents } from './trace-file.ts';
+import { withTraceFile, withTraceReader, reportTraceCaveats } from './trace-file.ts';
 import { listInputNotes, withInputTrace } from './import-files.ts';
 import { resolveInput, withPipedInputs } from './piped-inputs.ts';
 import { isSampleLogs } from './sample-logs.ts';
@@ -74,7 +74,7 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
       ),
     );
   });
-  warnOfMissingEvents(outcome);
+  reportTraceCaveats(outcome);
   if (json)
     printJson<'report'>({
       file,

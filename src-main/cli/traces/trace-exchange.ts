@@ -3,7 +3,7 @@ import path from 'node:path';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { startExport } from '../../trace-tasks/exchange-process.ts';
-import { EXPORT_FORMATS, isTraceName } from '../../formats/model/exchange-formats.ts';
+import { EXPORT_FORMATS, isTraceName, type ExportFormat } from '../../formats/model/exchange-formats.ts';
 import { describeSkippedFiles } from '../../formats/model/import-summary.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { createRunId, importFiles, type InputFlags } from './import-files.ts';
@@ -17,8 +17,9 @@ import {
   printJson,
   printProgress,
   UsageError,
+  printNotice,
 } from '../output.ts';
-import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
+import { withTraceFile, reportTraceCaveats } from './trace-file.ts';
 
 interface ExportFlags {
   format?: string;
@@ -33,6 +34,8 @@ interface ImportFlags extends InputFlags {
   out: string;
   json?: boolean;
 }
+
+const FORMATS_WITH_RULES: readonly ExportFormat[] = ['qlab', 'ndjson', 'perfetto', 'shiviz'];
 
 export async function exportTrace(trace: string, flags: ExportFlags): Promise<void> {
   if (flags.format === undefined && !isTraceName(flags.out))
@@ -57,7 +60,11 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
       ),
     ),
   );
-  warnOfMissingEvents(outcome);
+  reportTraceCaveats(outcome);
+  if (outcome.changedRules && !FORMATS_WITH_RULES.includes(format))
+    printNotice(
+      `The format ${format} has no place for a changed rule. Name the rule when you share this export.`,
+    );
   if (json) printJson<'trace export'>({ file, out, format, redacted: redact, ...outcome });
   else
     printProgress(

@@ -8,7 +8,7 @@ import { createScratchFolder } from '../../runtime/scratch.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
-import { printProgress, UsageError, printWarning } from '../output.ts';
+import { printProgress, UsageError, printWarning, printNotice } from '../output.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
 import {
   MISSING_EVENTS_NOTE,
@@ -16,6 +16,8 @@ import {
   type MissingEventsFlag,
 } from '../../trace/model/missing-events.ts';
 import { withInputFile } from './piped-inputs.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
+import { pickChangedRules, type ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 /**
  * Calls `work` with the absolute path of an ordinary trace file. For a compressed trace or `-`, that is a temporary
@@ -44,10 +46,13 @@ export async function withTraceFile<T>(given: string, work: (traceFile: string) 
   }
 }
 
-/** Warns on standard error if an answer comes from a trace that lacks events. Returns the field for `--json`. */
-export function warnOfMissingEvents(answer: MissingEventsFlag): MissingEventsFlag {
+type TraceCaveats = MissingEventsFlag & ChangedRulesField;
+
+/** Says on standard error if an answer's trace lacks events or has changed rules. Returns the fields for `--json`. */
+export function reportTraceCaveats(answer: TraceCaveats): TraceCaveats {
   if (answer.isMissingEvents) printWarning(MISSING_EVENTS_NOTE);
-  return pickMissingEventsFlag(answer);
+  for (const note of listChangedRuleNotes(answer)) printNotice(note);
+  return { ...pickMissingEventsFlag(answer), ...pickChangedRules(answer) };
 }
 
 /** Calls `use` with a reader of the trace, and closes the reader afterwards. */

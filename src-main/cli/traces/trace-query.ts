@@ -22,7 +22,7 @@ import {
   UsageError,
   printWarning,
 } from '../output.ts';
-import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
+import { withTraceFile, reportTraceCaveats } from './trace-file.ts';
 import { QUERY_ROWS_MAX } from '../definitions/constants.ts';
 import { formatTextTable } from '../table.ts';
 
@@ -63,7 +63,7 @@ async function query(file: string, sql: string, flags: QueryFlags, signal: Abort
   } finally {
     reaper.close();
   }
-  warnOfMissingEvents(result);
+  reportTraceCaveats(result);
   const table = [result.columns, ...result.rows];
   if (flags.json) printJson<'trace query'>(toJsonSqlResult(result));
   else if (flags.format === 'csv') process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));

@@ -3,7 +3,7 @@ import { createScenarioFromRecording } from '../../lab/reruns/recorded-scenario.
 import { createTourFromBookmarks } from '../../lab/teaching/tour-file.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { writeOutput } from './text-output.ts';
-import { warnOfMissingEvents, withTraceReader } from './trace-file.ts';
+import { reportTraceCaveats, withTraceReader } from './trace-file.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 
 interface OutputFlags {
@@ -26,7 +26,7 @@ async function save(
 ): Promise<void> {
   if (flags.out !== '-') assertReplaceable({ file: flags.out, inputs: [file], force: flags.force });
   await withTraceReader(file, async (reader) => {
-    warnOfMissingEvents(await reader.query('info', {}));
+    reportTraceCaveats(await reader.query('info', {}));
     const text = await write((query, params) => reader.query(query, params));
     if (flags.out === '-') process.stdout.write(text);
     else writeOutput('--out', flags.out, text);

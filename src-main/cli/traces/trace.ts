@@ -15,7 +15,7 @@ import { readSourceLines } from '../../trace/model/source-lines.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../text/time-format.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { parseTimeFlag } from './time-flag.ts';
-import { withTraceReader, warnOfMissingEvents } from './trace-file.ts';
+import { withTraceReader, reportTraceCaveats } from './trace-file.ts';
 import {
   escapeToOneLine,
   print,
@@ -38,6 +38,8 @@ import { suggestOrList } from '../../text/nearest-name.ts';
 import { formatWholePercent } from '../../text/amounts.ts';
 import { padToColumns } from '../../text/measure-columns.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
+import { wrapSentences } from '../format-answer.ts';
 
 export async function showInfo(file: string, flags: { verify?: boolean; json?: boolean }): Promise<number> {
   let verified: Verified = null;
@@ -151,6 +153,7 @@ async function info(
       ],
     ]),
   );
+  for (const note of listChangedRuleNotes(found)) print(`\n${wrapSentences([note])}`);
   const summary = readImportSummary(found.options);
   if (summary !== undefined) print(`\n${formatImportSummary(summary)}`);
 }
@@ -170,7 +173,7 @@ function listRunTimes({ coverage, startedAt, durationNs }: TraceInfo): string[][
 
 async function state(at: string, reader: TraceReaderProcess, json: boolean): Promise<void> {
   const run = await reader.query('info', {});
-  const missing = warnOfMissingEvents(run);
+  const missing = reportTraceCaveats(run);
   const found = await reader.query('stateAt', { atNs: parseTimeFlag('--at', at, run) });
   if (json) {
     printJson<'trace state'>({
@@ -224,7 +227,7 @@ async function events(
   { from, to, json = false, sourceLines = false }: EventFlags,
 ): Promise<void> {
   const run = await reader.query('info', {});
-  const missing = warnOfMissingEvents(run);
+  const missing = reportTraceCaveats(run);
   const { coverage, startedAt } = run;
   const span = {
     fromNs: parseTimeFlag('--from', from, run),

@@ -25,6 +25,8 @@ import { queryElections } from '../../trace/reader/queries/elections.ts';
 import { formatMessageLogIndexes } from '../../formats/importing/carried-entries.ts';
 import type { TraceSource } from '../trace-source.ts';
 import type { ExportOutput } from '../../formats/files/output-file.ts';
+import { pickChangedRules } from '../../trace/model/run-rules.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 
 const CLUSTER = 1;
 /** Offsets of thread ids from the process id. Thread ids must be unique across all processes. */
@@ -44,9 +46,20 @@ export function writePerfetto(from: TraceSource, output: ExportOutput): void {
   const { runId, title, startedAt, coverage } = from.header;
   const limits = describeMissingCoverage(coverage).length > 0 ? { coverage } : {};
   output.write('{"displayTimeUnit":"ns","otherData":');
-  output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab', ...limits }));
+  output.write(
+    JSON.stringify({
+      run: runId,
+      title,
+      startedAt,
+      recordedBy: 'Quorum Lab',
+      ...limits,
+      ...pickChangedRules(from.info),
+    }),
+  );
   output.write(',"traceEvents":[\n');
-  output.write(JSON.stringify(processName(CLUSTER, 'cluster')));
+  output.write(
+    JSON.stringify(processName(CLUSTER, ['cluster', ...listChangedRuleNotes(from.info)].join(' · '))),
+  );
   const writer = new TraceEvents(from, output);
   writer.elections();
   for (const event of from.events()) writer.take(event);

@@ -13,7 +13,7 @@ import { compactTrace } from '../../trace/compact.ts';
 import { isCompressedTraceName } from '../../formats/model/exchange-formats.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
-import { queryTraceInfo } from '../../trace/reader/queries/overview.ts';
+import { queryTraceInfo, queryChangedRules } from '../../trace/reader/queries/overview.ts';
 import { TraceOpenError } from '../../trace/reader/trace-open-error.ts';
 import { syncFile } from '../../trace/recorder/trace-file.ts';
 import { recoverFromSpools, markMissingEvents } from '../../trace/repair.ts';
@@ -33,6 +33,7 @@ import {
 import { pickMissingEventsFlag, type MissingEventsFlag } from '../../trace/model/missing-events.ts';
 import { readTraceStatus } from '../../trace/reader/status.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { pickChangedRules, type ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 type CopiedEvents = Omit<ExportOutcome, 'bytes'>;
 
@@ -80,7 +81,9 @@ export async function copyTrace(
 async function copyWhole({ traceFile, foreign = false, title, part }: ExportOptions): Promise<CopiedEvents> {
   const trace = new TraceConnection(traceFile, { foreign });
   let missing: MissingEventsFlag;
+  let rules: ChangedRulesField;
   try {
+    rules = queryChangedRules(trace);
     missing = pickMissingEventsFlag(readTraceStatus(trace));
     // The source trace stays read-only. Turning `query_only` off only allows `VACUUM INTO` to write the copy.
     trace.database.pragma('query_only = OFF');
@@ -90,8 +93,8 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
   }
   if (title !== undefined) change(part, 'UPDATE run SET title = ?', title);
   const { status, events } = storedIn(part);
-  if (status !== 'recording') return { events };
-  const closed = { events: await closeCopy(part), ...missing };
+  if (status !== 'recording') return { events, ...rules };
+  const closed = { events: await closeCopy(part), ...missing, ...rules };
   if (missing.isMissingEvents) markMissingEvents(part);
   return closed;
 }
@@ -131,7 +134,7 @@ async function copyRedacted(
   const now = new Date().toISOString();
   const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
   tryRemoveFile(text);
-  return { events, ...pickMissingEventsFlag(exported) };
+  return { events, ...pickMissingEventsFlag(exported), ...pickChangedRules(exported) };
 }
 
 /** Replaces the copy with its compressed form. */

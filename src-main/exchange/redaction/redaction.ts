@@ -33,6 +33,8 @@ import { validateFields, isEventId, redactFields, type Redactor } from '../../fo
 import type { NodeAliases } from './node-aliases.ts';
 import { redactImportDescription } from './redact-annotations.ts';
 import { keepStandardWords } from './standard-names.ts';
+import { isChangeableRuleName } from '../../consensus/changed-rules/catalog.ts';
+import { findRuleMistake } from '../../consensus/changed-rules/changed-rules.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
@@ -372,6 +374,8 @@ export class TraceRedactor implements Redactor {
 
   #leaf(text: string, name: string): string {
     if (name === 'reason' || name === 'shape') return this.sentence(text);
+    // A valid expression has only numbers and the rule's variables, and the checks need it.
+    if (isChangeableRuleName(name) && findRuleMistake(name, text) === undefined) return text;
     if (name === 'title') return REDACTED_TITLE;
     if (name === 'fault' && FAULT_ID.test(text)) return text;
     if (NODE_FIELDS.has(name) && text.split('>').every((node) => this.#aliases.find(node) !== undefined))

@@ -11,6 +11,7 @@ import { formatMessageLogIndexes } from '../../formats/importing/carried-entries
 import type { TraceSource } from '../trace-source.ts';
 import type { ExportOutput } from '../../formats/files/output-file.ts';
 import { VectorClocks } from './vector-clocks.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 
 const SHIVIZ_EXPRESSION =
   '(?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<time>\\d+) (?<id>\\S+) (?<kind>\\S+) (?<event>.*)';
@@ -33,7 +34,8 @@ export function writeShiViz(from: TraceSource, output: ExportOutput): void {
   for (const event of from.events()) {
     if (LEFT_OUT.has(event.kind)) continue;
     const clock = JSON.stringify(Object.fromEntries(clocks.next(event)));
-    const description = describe(event).replaceAll(/[\r\n]+/g, ' ');
+    const notes = event.kind === 'run-started' ? listChangedRuleNotes(from.info) : [];
+    const description = [describe(event), ...notes].join('. ').replaceAll(/[\r\n]+/g, ' ');
     const carried = event.kind === 'send' ? formatMessageLogIndexes(event.body) : undefined;
     const about = carried === undefined ? '' : `, ${entries} ${carried}`;
     output.write(

@@ -16,6 +16,8 @@ import {
   isClientHistory,
   isOpaqueCluster,
   isUserProgram,
+  listChangedRuleNotes,
+  pickChangedRules,
 } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
@@ -76,6 +78,7 @@ import { loadRunFates, toFateFields, type RunFates } from '../fates/load-run-fat
 import { describeSuccesses, loadCasMismatches } from '../wording/operation-totals.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
 import { OptionalParts } from './opening/optional-parts.ts';
+import { describeSuspendedChecks } from '../../checks/model/suspended-checks.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
 const DETAILED_MAX = 20;
@@ -175,6 +178,7 @@ export async function summarizeIncidents(
   const failures = [...(fates.failure === undefined ? [] : [fates.failure]), ...parts.failures];
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
+    ...pickChangedRules(info),
     ...outcome,
     ...facts,
     caveats: [...failures, ...outcome.caveats, ...listSimulationCaveats(result)],
@@ -187,12 +191,14 @@ export async function summarizeIncidents(
       ? [outcome.outcome]
       : [
           describeRun(run),
+          ...listChangedRuleNotes(info),
           ...describeSleeps(info.sleeps),
           ...describeIncidents(result),
           ...coverage,
           ...(clients ?? []),
           ...program.mistakes,
           ...verdictSentences,
+          ...describeSuspendedChecks(info),
         ],
     incidentCount: count,
     incidents,

@@ -11,6 +11,7 @@ import type { Cause, IncidentClaim, IncidentKind, LostMajority, RemedyId } from 
 import type { DescribedSlowdown, WriteEffect } from './slowdowns.ts';
 import type { Story, UserNote } from './story.ts';
 import type { WarningAccount } from './warning-account.ts';
+import type { ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 export interface IncidentEvidence {
   readonly id: EventId;
@@ -127,7 +128,7 @@ export interface FateFields {
   readonly fateCounts: Readonly<Record<Fate, number>> | null;
 }
 
-export interface IncidentSummary extends WarningAccount, Story, FateFields {
+export interface IncidentSummary extends WarningAccount, Story, FateFields, ChangedRulesField {
   /** The result without a full stop, such as `etcd had no leader for 8.2 s, mostly because of a slow disk`. */
   readonly headline: string;
   /** The one sentence below the headline. It usually says how the run ended. */

@@ -8,6 +8,7 @@ import { saveScenarioVerdict } from './scenario-verdict.ts';
 import type { SavedRuns } from './saved-runs.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { FullDiskError } from '../../runtime/full-disk.ts';
+import { findRunRules } from '../../trace/model/run-rules.ts';
 
 export interface LiveRunsEvents {
   /** Called when a run has started, ended or changed. */
@@ -155,6 +156,7 @@ export class LiveRuns {
       nodes: run.nodes,
       protocol: header.protocol,
       ...(system && { system }),
+      ...findRunRules(header.options),
       profile: header.profile,
       events: latest?.events ?? 0,
       messages: latest?.messages ?? 0,

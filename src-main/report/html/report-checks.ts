@@ -26,12 +26,13 @@ import type { ReportData } from '../report-data.ts';
 import type { ReportFinding } from '../report-findings.ts';
 import { renderImageFigure } from './report-picture.ts';
 import { renderFold, renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
+import { describeSuspendedChecks } from '../../checks/model/suspended-checks.ts';
 
 /** Violations are shown in full. Everything else is folded. */
 export function renderChecksSection(data: ReportData<TimelineImage>): Markup {
   const { checked, verdict, findings, info } = data;
   const details = html`${checked.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
-  ${listFindingNotes(verdict).map((note) => html`<p class="muted">${note}</p>`)}`;
+  ${[...listFindingNotes(verdict), ...describeSuspendedChecks(info)].map((note) => html`<p class="muted">${note}</p>`)}`;
   const rules = checked.check !== undefined && verdicts(checked.check, verdict);
   if (findings.length > 0)
     return html`<section aria-labelledby="findings">

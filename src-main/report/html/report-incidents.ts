@@ -1,6 +1,6 @@
 /** The opening of a report: the result, the picture, and one row for each effect. */
 import type { Cause, CauseEvidence, Effect, Incident, UserNote } from '../../api/index.ts';
-import { getVocabulary, pluralize, MISSING_EVENTS_NOTE } from '../../api/index.ts';
+import { getVocabulary, pluralize, MISSING_EVENTS_NOTE, listChangedRuleNotes } from '../../api/index.ts';
 import { createPalette } from '../../explain/drawing/palette.ts';
 import { listRemedies } from '../../explain/remedies/list-remedies.ts';
 import { placeNotes, type StoryRow } from '../../explain/story/notes.ts';
@@ -45,6 +45,7 @@ export function renderOpening(data: ReportData): Markup {
       <h1>${summary.headline}</h1>
       <p class="lead">${[summary.outcome, ...summary.facts].join(' ')}</p>
       ${summary.caveats.length > 0 && html`<p class="muted">${summary.caveats.join(' ')}</p>`}
+      ${listChangedRuleNotes(info).map((note) => html`<p><strong>${note}</strong></p>`)}
       ${info.isMissingEvents === true && html`<p class="alert">${MISSING_EVENTS_NOTE}</p>`}
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}
     </header>

@@ -13,6 +13,7 @@ import { runUserSql } from './user-sql.ts';
 import { verifyTrace } from './verify.ts';
 import { pickMissingEventsFlag } from '../model/missing-events.ts';
 import { readTraceStatus } from './status.ts';
+import { queryChangedRules } from './queries/overview.ts';
 
 /**
  * The reader process counts as idle after this long without a query. Queries that belong to one burst arrive
@@ -53,7 +54,10 @@ async function answerSql(sql: string, rowsMax: number): Promise<MessageFromReade
   try {
     if (sqlConnection === undefined) throw new Error('the reader has no trace open');
     await limitMemoryGrowth(SQL_LIMITS.memoryMibMax);
-    const missing = pickMissingEventsFlag(readTraceStatus(sqlConnection));
+    const missing = {
+      ...pickMissingEventsFlag(readTraceStatus(sqlConnection)),
+      ...queryChangedRules(sqlConnection),
+    };
     return { kind: 'rows', result: { ...runUserSql(sqlConnection.database, sql, rowsMax), ...missing } };
   } catch (error) {
     return { kind: 'refused', error: getErrorMessage(error) };

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { getRuleOutcome } from '../../../src-main/api/index.ts';
+import { getRuleOutcome, listSuspendedChecks } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
@@ -21,7 +21,22 @@ const emit = defineEmits<{ findings: [rule: string] }>();
 
 const run = useRunStore();
 const view = useViewStore();
-const rows = computed(() => {
+const suspended = computed(() =>
+  listSuspendedChecks(run.info ?? {}).map(({ id, reason }) => ({
+    id,
+    outcome: 'not applicable' as const,
+    checked: null,
+    violations: 0,
+    reason,
+    measured: `Not applicable, because ${reason}.`,
+    ...getRuleDescription(id, run.protocol),
+  })),
+);
+const rows = computed(() => [
+  ...applicable.value.filter((row) => !suspended.value.some(({ id }) => id === row.id)),
+  ...suspended.value,
+]);
+const applicable = computed(() => {
   const known: readonly RuleStatusRow[] = props.rules;
   if (known.length > 0)
     return known.map((rule) => ({

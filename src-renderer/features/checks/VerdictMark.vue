@@ -6,13 +6,14 @@ import type { RuleOutcome } from '../../../src-main/api/index.ts';
 /**
  * Shows the outcome of a rule as an icon, a word and a colour. Null means that it has not been checked yet.
  */
-const props = defineProps<{ outcome: RuleOutcome | null }>();
+const props = defineProps<{ outcome: RuleOutcome | 'not applicable' | null }>();
 
 const FORMS = {
   holds: { icon: Check, tone: 'text-ok' },
   violated: { icon: X, tone: 'text-violation font-semibold' },
   unknown: { icon: CircleQuestionMark, tone: 'text-leader' },
   'not exercised': { icon: Minus, tone: 'text-t2' },
+  'not applicable': { icon: Minus, tone: 'text-t2' },
 } as const;
 const form = computed(() =>
   props.outcome === null ? { icon: Minus, tone: 'text-t3' } : FORMS[props.outcome],

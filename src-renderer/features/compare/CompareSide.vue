@@ -20,6 +20,7 @@ import { useCompareStore } from './compare-store.ts';
 import { omitMessagesToDeadNodes } from './compared-messages.ts';
 import CompareMarks from './CompareMarks.vue';
 import type { ComparisonSide } from './linked-sides.ts';
+import ChangedRulesBar from '../../components/ChangedRulesBar.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
@@ -184,6 +185,7 @@ function activate(): void {
         </select>
       </label>
     </header>
+    <ChangedRulesBar />
     <ErrorMessage
       v-if="run.error ?? error"
       class="border-b border-line px-3.5 py-1.5"

@@ -1,6 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { hasShortLogs, toFileStem, type TraceInfo } from '../../../src-main/api/index.ts';
+import {
+  hasShortLogs,
+  toFileStem,
+  type TraceInfo,
+  describeChangedRules,
+} from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { formatRunTime } from '../../../src-main/explain/drawing/ruler.ts';
@@ -31,6 +36,8 @@ import { useLogCausesStore } from '../incidents/log-causes-store.ts';
 import { getShortLogsParams } from '../cluster/picture/short-logs.ts';
 import { renderClusterImage } from './cluster-image.ts';
 import { parseTimeRange, planFrames, type AnimationFrame } from './plan-frames.ts';
+import { addSvgFooter } from '../../../src-main/explain/drawing/add-svg-footer.ts';
+import type { DesignTokens } from '../../../src-main/explain/drawing/tokens.ts';
 
 type ImageFormat = 'svg' | 'png' | 'gif';
 type ImageSubject = 'cluster' | 'timeline';
@@ -100,11 +107,8 @@ export const useImageExportStore = defineStore('images', () => {
     info: TraceInfo,
     range: Viewport,
     isAnimated: boolean,
+    tokens: DesignTokens,
   ): (frame: AnimationFrame) => Promise<string> {
-    const themed = readThemeTokens(theme.value);
-    // A light image gets a white background, like most slides.
-    const tokens =
-      theme.value === 'light' ? { ...themed, colour: { ...themed.colour, s0: '#ffffff' } } : themed;
     const traits = { words: run.words, coverage: run.coverage, options: info.options };
     if (subject.value === 'timeline') {
       const palette = createPalette(tokens, run.words, run.coverage);
@@ -140,11 +144,21 @@ export const useImageExportStore = defineStore('images', () => {
   async function createFile(range: Viewport, signal: AbortSignal): Promise<Blob> {
     const { encodeGif, encodePng, encodeSvg } = await import('./encode.ts');
     const info = await run.query('info', {});
-    const paint = createPainter(
+    const themed = readThemeTokens(theme.value);
+    // A light image gets a white background, like most slides.
+    const tokens =
+      theme.value === 'light' ? { ...themed, colour: { ...themed.colour, s0: '#ffffff' } } : themed;
+    const paintView = createPainter(
       { ...info, durationNs: Math.max(info.durationNs, run.endNs) },
       range,
       format.value === 'gif',
+      tokens,
     );
+    const rules = describeChangedRules(info);
+    const paint = async (frame: AnimationFrame): Promise<string> => {
+      const svg = await paintView(frame);
+      return rules ? addSvgFooter(svg, rules, createPalette(tokens, run.words, run.coverage)) : svg;
+    };
     if (format.value !== 'gif') {
       const svg = await paint({ atNs: stillNs, rate: cursor.rate });
       return format.value === 'svg' ? encodeSvg(svg) : encodePng(svg);

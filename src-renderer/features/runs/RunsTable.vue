@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
-import { formatDuration, getProtocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, getProtocolName, describeChangedRules } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../../components/window-width.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
@@ -170,6 +170,13 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               >
             </div>
             <ForkOrigin v-if="summary.forkedFrom" :from="summary.forkedFrom" />
+            <p
+              v-if="summary.changedRules"
+              class="line-clamp-2 pb-1 text-small wrap-anywhere text-t2"
+              :title="describeChangedRules(summary)"
+            >
+              {{ describeChangedRules(summary) }}
+            </p>
           </td>
           <td v-if="summary.status === 'refused'" :colspan="narrow ? 3 : 4" class="py-1 text-t2">
             <span class="text-fault">Rejected:</span> {{ summary.error }}

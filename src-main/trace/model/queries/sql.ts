@@ -1,5 +1,6 @@
 /** The limits and results of the SQL queries that users write. */
 import type { MissingEventsFlag } from '../missing-events.ts';
+import type { ChangedRulesField } from '../run-rules.ts';
 
 export const SQL_LIMITS = {
   /** The length of the query's text. */
@@ -22,7 +23,7 @@ type SqlValue = string | number | null;
 /** A value as SQLite returned it. It is a `bigint` only if a number cannot hold it exactly. */
 export type ExactSqlValue = SqlValue | bigint;
 
-export interface SqlResult<Value = SqlValue> extends MissingEventsFlag {
+export interface SqlResult<Value = SqlValue> extends MissingEventsFlag, ChangedRulesField {
   /** The names of the columns. */
   columns: string[];
   /** One array of [values](sql.md#save-the-result-as-csv-or-json) per row. */

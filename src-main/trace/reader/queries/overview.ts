@@ -18,6 +18,10 @@ import { countBallots } from './paxos/ballots.ts';
 import { readAllNodes } from './state-at.ts';
 import { isUserProgram, readRunSystem } from '../../model/coverage/run-system.ts';
 import { isZones } from '../../model/zones.ts';
+import type { ChangedRulesField } from '../../model/run-rules.ts';
+import { readRunRules } from '../read-run-rules.ts';
+import { readRunOptions } from '../../run-row.ts';
+import { getStartOptions } from '../../model/actions/options-at.ts';
 
 const FINDINGS_MAX = 1_000;
 const DISCARDED_RANGES_MAX = 1_000;
@@ -77,6 +81,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     findings: count(trace, 'SELECT count(*) FROM finding'),
     fileBytes: trace.readFileBytes(),
     options: JSON.parse(row.options) as object,
+    ...queryChangedRules(trace),
     scenario: row.scenario,
     versions,
     machine: JSON.parse(row.machine) as TraceInfo['machine'],
@@ -89,6 +94,14 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     ...readStartSettings(trace),
     ...(groups && { groups }),
   };
+}
+
+export function queryChangedRules(trace: QueryableTrace): ChangedRulesField {
+  const options = readRunOptions(trace.database);
+  // The options of a fork include every rule of its original.
+  if (!('rules' in options)) return readRunRules(trace, options);
+  const scenario = trace.statement('SELECT scenario FROM run').pluck().get() as string | null;
+  return readRunRules(trace, getStartOptions({ options, ...readFork(trace, scenario) }));
 }
 
 function hasRaftEvents(trace: QueryableTrace): boolean {
