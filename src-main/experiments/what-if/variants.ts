@@ -25,6 +25,7 @@ import {
 } from './scenario-draft.ts';
 import { MULTIPLIERS, usesMultiplier } from './system-settings.ts';
 import type { Label, Variant } from './variant.ts';
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 
 export interface ClusterChange {
   readonly nodes?: number | undefined;
@@ -192,8 +193,14 @@ function applyChange(
   if (overridden !== undefined)
     throw new InvalidChangeError(`The run itself sets ${overridden}, which would undo this change.`);
   const { draft, notes, ...resized } = resizeCluster(baseline.draft, baseline.names, nodes, faults);
-  const kept = change.profile === undefined ? (draft.cluster.options ?? {}) : {};
-  const merged = deepMerge(splitOptionsByProtocolSupport(kept, protocol).known, options) as OptionOverrides;
+  const rules = readChangedRules(baseline.options);
+  const kept = change.profile === undefined ? (draft.cluster.options ?? {}) : { ...(rules && { rules }) };
+  const { known } = splitOptionsByProtocolSupport(kept, protocol);
+  if (rules && !('rules' in known))
+    throw new InvalidChangeError(
+      `The run has a changed rule that ${getProtocolName(protocol)} does not have.`,
+    );
+  const merged = deepMerge(known, options) as OptionOverrides;
   const steps = protocol === settings.protocol ? draft.steps : adaptSteps(draft.steps, protocol);
   return createVariant(label, {
     draft: { ...draft, cluster: { ...draft.cluster, profile, protocol, options: merged }, steps },

@@ -22,6 +22,7 @@ import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
 import { createUnknown } from './unknown-cause.ts';
 import { explainClusterStop } from './cluster-stop.ts';
+import { getChangedRuleCheck } from './changed-rule-check.ts';
 
 /** The limit on the faults that are named for an incident that is no outage. The latest are kept. */
 const FAULTS_MAX = 24;
@@ -215,6 +216,8 @@ function explainWithoutFault({ info }: DiagnosedRun): Suspect {
     return createUnknown(
       'This run does not record every fault. Check the logs of the nodes and the journals of their hosts.',
     );
+  const ofRules = getChangedRuleCheck(info);
+  if (ofRules !== undefined) return createUnknown(`${ofRules} No injected fault explains it.`);
   const check = isLeaderlessProtocol(info.protocol)
     ? 'the ballots of the proposer at which the write waited'
     : 'whether the election timeout is much longer than a heartbeat interval plus a sync';

@@ -1,5 +1,5 @@
 /** Reads the timers and the election settings of a run, from its options or its logs. */
-import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index.ts';
+import type { TraceQueryFunction, Nanoseconds, NodeId, TraceInfo } from '../../api/index.ts';
 import { isRecord } from '../../api/index.ts';
 import { getOptionsAt } from '../../trace/model/actions/options-at.ts';
 import { readTimers, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
@@ -7,14 +7,37 @@ import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
 import type { DiagnosedRun, LogEvidence } from './log-evidence.ts';
 import { loadSharedEvents } from './run-events.ts';
 import { SECOND } from './time-windows.ts';
+import { compileRules, readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 
 /** The limit on the commands that are searched for changes of the options. Scenarios make them first. */
 const CHANGES_MAX = 200;
+const RANDOM_SAMPLES = [0, 0.25, 0.5, 0.75, 0.999];
 
-export function readRunTimers({ options, groups }: Pick<TraceInfo, 'options' | 'groups'>): RunTimers {
-  const timers = readTimers(options);
+export function readRunTimers({
+  options,
+  groups,
+  nodes,
+}: Pick<TraceInfo, 'options' | 'groups' | 'nodes'>): RunTimers {
+  const timers = applyTimeoutRule(readTimers(options), options, nodes);
   // A follower of a sleeping range can start its election a second after it wakes, however short its timeout is.
   return groups === undefined ? timers : { ...timers, maxNs: Math.max(timers.maxNs, SECOND) };
+}
+
+/** Replaces the range of the election timeout with the range that a changed rule gives before a node's first election. */
+function applyTimeoutRule(timers: RunTimers, options: object, nodes: readonly NodeId[]): RunTimers {
+  const { timeout } = compileRules(readChangedRules(options));
+  if (timeout === undefined) return timers;
+  const [minMs, maxMs] = [timers.minNs / 1e6, timers.maxNs / 1e6];
+  const timesNs = nodes
+    .flatMap((id) =>
+      RANDOM_SAMPLES.map(
+        (random) => timeout([minMs, maxMs, random, 0, Number(id.slice(1)), nodes.length]) * 1e6,
+      ),
+    )
+    .filter((ns) => Number.isFinite(ns) && ns > 0);
+  return timesNs.length === 0
+    ? timers
+    : { ...timers, minNs: Math.min(...timesNs), maxNs: Math.max(...timesNs) };
 }
 
 /** Returns the run's options with the changes that its scenario or a fork had made by that time. */

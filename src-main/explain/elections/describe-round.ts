@@ -9,7 +9,13 @@ import type {
   Vote,
 } from '../../api/index.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
-import { hasStatus, isCutOff, isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
+import {
+  hasStatus,
+  isCutOff,
+  isEnough,
+  isRefusedOtherwise,
+  isUnavailable,
+} from '../../trace/model/rounds/judge-candidacies.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 
@@ -38,7 +44,7 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
     case 'no-quorum': {
       const why = describeUnavailable(votes);
       const wasAtOnce = leading.some((one) => describeUnavailable(one.votes) === why);
-      return `${names} could not reach a quorum (${wasAtOnce ? '' : 'at different times, '}${why})`;
+      return `${names} could not reach a quorum (${wasAtOnce ? '' : 'at different times, '}${why}${describeShortage(leading, words)})`;
     }
     case 'messages-lost':
       return `${words.vote} requests or replies were lost`;
@@ -50,6 +56,8 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
         ? `another node overtook ${names} ${describeLateness(votes, words)}`
         : `another node was ahead of ${names}, with a higher ${words.term} or more ${words.votes}`;
     case 'refused':
+      if (votes.some(({ reasonCode }) => reasonCode === 'changed-rule'))
+        return `the changed rule made ${words.voters} refuse ${names}`;
       return `${words.voters} ${votes.some(hasStatus('refused')) ? 'refused' : 'did not answer'} ${names}`;
     case 'interrupted':
       return `${names} went down or paused before the ${words.votes} arrived`;
@@ -85,6 +93,20 @@ function describeUnavailable(votes: readonly Vote[]): string {
   });
   const isCut = votes.some(isCutOff);
   return [...(isCut ? ['links were cut'] : []), ...absent].join('; ');
+}
+
+/** Returns the size of a quorum that a changed rule gives, which the reader cannot assume to be a majority. */
+function findChangedSize({ quorums: [quorum, other] }: Candidacy): number | undefined {
+  return quorum?.isChanged && other === undefined ? quorum.needed : undefined;
+}
+
+/** Returns an ending such as `, which left 3 votes of the 4 needed`. Empty unless a changed rule gives the size. */
+function describeShortage(candidacies: readonly Candidacy[], words: ProtocolVocabulary): string {
+  const [needed, ...others] = new Set(candidacies.map(findChangedSize));
+  if (needed === undefined || others.length > 0) return '';
+  const counts = candidacies.map(({ votes }) => votes.filter((vote) => !isUnavailable(vote)).length);
+  const bound = new Set(counts).size > 1 ? 'at most ' : '';
+  return `, which left ${bound}${pluralize(Math.max(...counts), words.vote)} of the ${needed} needed`;
 }
 
 /** Says where most of the late votes were when their candidacy ended. */
@@ -125,7 +147,8 @@ export function formatRoundResult(round: ElectionRound, words: ProtocolVocabular
   const of = candidacies.length > 1 ? ` for ${leading.node}` : '';
   if (outcome === 'won' && hasUnknownCount(leading)) return pre ? 'Passed' : `Won by ${leading.node}`;
   if (outcome === 'won' || outcome === 'no-commit') return `${pre ? 'Passed' : 'Won'} with ${count}${of}`;
-  return `${capitalize(count)}${of}${outcome === 'pending' ? ' so far' : ''}`;
+  const needed = findChangedSize(leading);
+  return `${capitalize(count)}${needed === undefined ? '' : ` of the ${needed} needed`}${of}${outcome === 'pending' ? ' so far' : ''}`;
 }
 
 /** Returns a sentence that supports a round's result, or an empty string. */
@@ -138,7 +161,7 @@ export function describeRoundDetail(
   const leading = findLeadingCandidacy(candidacies);
   const startsNs = candidacies.map(({ startedNs }) => startedNs);
   const spreadNs = Math.max(...startsNs) - Math.min(...startsNs);
-  const quoted = leading.votes.find((vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode);
+  const quoted = leading.votes.find(isRefusedOtherwise);
   const quote = quoted?.reason && `${quoted.voter}: “${quoted.reason}”`;
   if (outcome === 'split' || outcome === 'won') {
     // The clocks of different servers cannot time the starts.

@@ -26,6 +26,8 @@ type Texts = readonly [short: string, sentence: string];
 
 function describeRefusal({ voter, reasonCode, votedFor }: Vote, words: ProtocolVocabulary): Texts {
   if (reasonCode === 'log-behind') return ['✗ newer log', `${voter} refused, and had a newer log`];
+  if (reasonCode === 'changed-rule')
+    return ['✗ changed rule', `${voter} refused, as the changed rule decided`];
   if (reasonCode === 'voted-for-rival')
     return [`✗ voted ${votedFor}`, `${voter} ${words.votedFor} ${votedFor} instead`];
   if (reasonCode === 'higher-term')

@@ -10,6 +10,7 @@ import {
   type NarrationSource,
   type QuotedReason,
 } from './happening.ts';
+import { hasChangedRule } from '../../trace/model/run-rules.ts';
 
 /** `source` refused a request that `peer` had made in `term`. */
 export type Refusal = EventOf<'refuse'> & { readonly term: Term };
@@ -30,7 +31,9 @@ export async function loadRefusals(
   const refusals = events.slice(-REFUSALS_MAX).map(async (event) => {
     const cause = event.cause === undefined ? null : await source.ask('event', { id: event.cause });
     if (cause?.event.kind !== 'deliver' || isRejectionByPeer(event, cause.event.type)) return [];
-    return [{ ...event, term: cause.event.term }];
+    // The standard rule would have refused too, but it did not decide.
+    const isChanged = event.reasonCode === 'log-behind' && hasChangedRule(source.info, 'vote');
+    return [{ ...event, term: cause.event.term, ...(isChanged && { reasonCode: 'changed-rule' as const }) }];
   });
   return (await Promise.all(refusals)).flat();
 }

@@ -13,6 +13,7 @@ import { describeForwardedMessage } from './forwarded-messages.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 import { explainPaxosMessage, listPaxosMessageFields } from './paxos-messages.ts';
+import { hasChangedRule, type ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 /** Returns a message's fields, labelled with the terms used in the paper. */
 export function listMessageFields(message: MessageDetail, protocol = 'raft'): LabelledValue[] {
@@ -121,10 +122,11 @@ export function explainMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
   protocol = 'raft',
+  run: ChangedRulesField = {},
 ): MessageExplanation {
   const undelivered = explainUndelivered(message, protocol);
   if (undelivered) return undelivered;
-  if (hasBallots(protocol)) return explainPaxosMessage(message, effects, getVocabulary(protocol));
+  if (hasBallots(protocol)) return explainPaxosMessage(message, effects, getVocabulary(protocol), run);
   switch (message.type) {
     case 'RequestVote':
       return explainRequestVote(message, effects);
@@ -133,7 +135,7 @@ export function explainMessage(
     case 'AppendEntries':
       return explainAppend(message, effects);
     case 'AppendEntriesReply':
-      return explainAppendReply(message);
+      return explainAppendReply(message, run);
     default:
       return (
         explainRaftExtensionMessage(message, effects) ?? {
@@ -277,7 +279,7 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
   };
 }
 
-function explainAppendReply({ from, to, body }: MessageDetail): MessageExplanation {
+function explainAppendReply({ from, to, body }: MessageDetail, run: ChangedRulesField): MessageExplanation {
   if (isBareHeartbeatReply(body))
     return {
       title: 'What it means',
@@ -286,9 +288,12 @@ function explainAppendReply({ from, to, body }: MessageDetail): MessageExplanati
     };
   if (readBooleanField(body, 'success')) {
     const match = readNumberField(body, 'matchIndex') ?? 0;
+    const claim = hasChangedRule(run, 'logCheck')
+      ? `the changed rule let it keep its log up to entry ${match}`
+      : `its log matches ${to}'s up to entry ${match}`;
     return {
       title: 'What it means',
-      text: `${from} reports that its log matches ${to}'s up to entry ${match}, and that those entries are on disk. ${to} counts these reports to decide what is committed.`,
+      text: `${from} reports that ${claim}, and that those entries are on disk. ${to} counts these reports to decide what is committed.`,
       sections: ['5.3', '5.4.2'],
     };
   }

@@ -4,6 +4,7 @@ import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../api/i
 import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
+import { hasChangedRule, type ChangedRulesField } from '../../trace/model/run-rules.ts';
 
 /** Returns the labelled fields of a Paxos message. */
 export function listPaxosMessageFields(
@@ -96,6 +97,7 @@ export function explainPaxosMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
   words: ProtocolVocabulary,
+  run: ChangedRulesField = {},
 ): MessageExplanation {
   const { to } = message;
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
@@ -105,12 +107,13 @@ export function explainPaxosMessage(
       text: `${to} rejected it: ${refusal.event.reason}.`,
       sections: ['2.2'],
     };
-  return explainContent(message, words);
+  return explainContent(message, words, run);
 }
 
 function explainContent(
   { type, from, to, term, body }: MessageDetail,
   words: ProtocolVocabulary,
+  run: ChangedRulesField,
 ): MessageExplanation {
   const ballot = `ballot ${words.number(term)}`;
   const chosenTo = readNumberField(body, 'chosenTo') ?? 0;
@@ -130,17 +133,24 @@ function explainContent(
         '2.2',
         '3',
       );
-    case 'Promise':
+    case 'Promise': {
+      const promise = hasChangedRule(run, 'accept')
+        ? `${ballot}, which binds it only as far as the changed rule accept says`
+        : `not to accept anything below ${ballot}`;
+      const adoption = hasChangedRule(run, 'adopt')
+        ? 'the changed rule adopt decides which of them it proposes, if any'
+        : 'it must propose the one from the highest ballot';
       return says(
-        `${from} promises ${to} not to accept anything below ${ballot}, and reports the values it has already accepted. With promises from a quorum, ${to} ${words.isLed ? 'becomes leader' : 'may propose'}. For a slot that already has accepted values, it must propose the one from the highest ballot.`,
+        `${from} promises ${to} ${promise}, and reports the values it has already accepted. With promises from a quorum, ${to} ${words.isLed ? 'becomes leader' : 'may propose'}. For a slot that already has accepted values, ${adoption}.`,
         '2.2',
         '3',
       );
+    }
     case 'Reject': {
       const reason = readStringField(body, 'reason');
       return {
         title: 'Why it was rejected',
-        text: `${from} rejected the request${reason ? `: ${reason}` : ''}. ${to} now knows which ballot it has to exceed.`,
+        text: `${from} rejected the request${reason ? `: ${reason}` : ''}.${hasChangedRule(run, 'promise', 'accept') ? '' : ` ${to} now knows which ballot it has to exceed.`}`,
         sections: ['2.2'],
       };
     }

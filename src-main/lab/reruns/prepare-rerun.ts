@@ -49,6 +49,8 @@ import { createScenarioFromRecording } from './recorded-scenario.ts';
 import { describeSetup, findSystemToRun, type RunPlan } from '../runs/run-plans.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
+import { RULES_NEED_ONE_GROUP } from '../../scenarios/language/groups.ts';
 
 /** A rerun that is ready to start, together with the preview that the user sees before starting it. */
 export interface PreparedRerun extends RerunPlan {
@@ -133,8 +135,11 @@ async function ofScenario(
       `“${info.title}” cannot be run with ${target}: its planted bug needs the lab's own nodes.`,
     );
   const beginning = resolveClusterSetup(scenario, { system: system.id, protocol, profile });
-  const kept = profile === info.profile ? takenOver(given, from, protocol, profile) : beginning;
+  const converted = takenOver(given, from, protocol, profile);
+  const kept = profile === info.profile ? converted : keepChangedRules(beginning, converted);
   const wanted = applyOptionOverrides(kept.options, changes);
+  if (info.groups && readChangedRules(wanted) !== undefined)
+    throw new Error(`“${info.title}” cannot be run again: ${RULES_NEED_ONE_GROUP}.`);
   const options = adaptToSystem(system, protocol, wanted, scenario.cluster.nodes);
   const overruled = listOverruledSettings(wanted, options);
   if (replay === undefined) assertPlatformSupportsScenario(scenario, undefined, system);
@@ -195,16 +200,16 @@ function doneByHand({ title }: TraceInfo, text: string, target: string): Scenari
   }
 }
 
+interface KeptOptions {
+  readonly options: ProtocolOptions;
+  readonly leftOut: readonly string[];
+}
+
 /**
  * Converts a run's options for use with another protocol. Options that both protocols share keep the run's
  * values. Options that only the new protocol has are taken from the named profile.
  */
-function takenOver(
-  given: ProtocolOptions,
-  from: ProtocolId,
-  to: ProtocolId,
-  profile: string,
-): { options: ProtocolOptions; leftOut: readonly string[] } {
+function takenOver(given: ProtocolOptions, from: ProtocolId, to: ProtocolId, profile: string): KeptOptions {
   if (from === to) return { options: given, leftOut: [] };
   const { leftOut } = convertOptionsToProtocol(given, from, to);
   const { resolve } = getProtocol(to).options;
@@ -214,6 +219,15 @@ function takenOver(
       ...splitOptionsByProtocolSupport(given, to).known,
     }),
     leftOut,
+  };
+}
+
+/** Another profile replaces the options of a run, but not its changed rules. */
+function keepChangedRules(ofProfile: KeptOptions, ofRun: KeptOptions): KeptOptions {
+  const rules = readChangedRules(ofRun.options);
+  return {
+    options: { ...ofProfile.options, ...(rules && { rules }) },
+    leftOut: [...new Set([...ofProfile.leftOut, ...ofRun.leftOut.filter((name) => name === 'rules')])],
   };
 }
 

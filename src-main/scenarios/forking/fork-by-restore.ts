@@ -34,6 +34,7 @@ import type { ForkContinuation } from './continue-fork.ts';
 import { readOriginalScenario } from './fork-steps.ts';
 import { planKeptFaults } from './plan-kept-faults.ts';
 import { endRepetition, planExpiries, planRepetition } from './plan-repetition.ts';
+import { validateRuleChanges } from '../../consensus/changed-rules/changed-rules.ts';
 
 /**
  * Returns the planted bug of a run that was simulated from a schedule. Such a run stores the bug in its
@@ -50,6 +51,9 @@ function scheduledBug(info: TraceInfo): string | undefined {
   }
 }
 
+const RULES_ARE_FIXED =
+  'the disks were written under the rules of the original run, so a fork can change only the rule timeout. Start a new run with the other rule';
+
 /** Everything needed to start a cluster from the state of a recorded run. */
 export interface PreparedFork {
   readonly header: RunHeader;
@@ -63,7 +67,7 @@ export interface PreparedFork {
 
 /** Settings for a fork that runs on real processes. */
 interface ProcessForkSettings {
-  /** Option overrides. Any option may change, because the nodes are started with the new values. */
+  /** Option overrides. The nodes start with the new values, so even those that are fixed during a run may change, except rules. */
   readonly options?: OptionOverrides;
   readonly seed?: number;
   /** The text of the scenario to run in the fork. */
@@ -106,7 +110,9 @@ export async function prepareFork(
   const before = rejectOnRangeError(() => rules.resolve(recorded));
   const options = applyOptionOverrides(before, settings.options);
   const flaw =
-    findOptionsProblem(protocol, options, voters)?.text ?? rules.validateDiskReuse?.(before, options, voters);
+    findOptionsProblem(protocol, options, voters)?.text ??
+    (validateRuleChanges(before.rules, options.rules) && RULES_ARE_FIXED) ??
+    rules.validateDiskReuse?.(before, options, voters);
   if (flaw !== undefined) throw new ForkRejectedError(`Cannot fork with these options: ${flaw}.`);
   const planted = listPlantedBugs(protocol).find((known) => known === bug);
   const plan = {

@@ -17,6 +17,7 @@ import {
   type LogTerms,
 } from '../given-logs/given-logs.ts';
 import { reportFlaw, type FieldFlaw } from '../problems/flaw.ts';
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 
 type LogsField = Readonly<Record<string, LogTerms>>;
 
@@ -126,6 +127,12 @@ export function findGivenLogsConflict(
   if (conflict) return { path: ['cluster', conflict[1]], message: `the given logs ${conflict[2]}` };
   if (bug !== undefined)
     return { path: ['bug'], message: 'the given logs need a Raft without a planted bug' };
+  // The history that builds the logs, and the prediction of the votes, follow the standard rules.
+  if (readChangedRules(options) !== undefined)
+    return {
+      path: ['cluster', 'options', 'rules'],
+      message: 'the given logs need the standard rules; remove the changed rule or "logs"',
+    };
   return findOptionConflict(options as RaftOptions, Math.max(...logs.map(({ length }) => length)));
 }
 

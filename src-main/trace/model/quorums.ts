@@ -27,6 +27,8 @@ export type Voters = Pick<Configuration, 'voters' | 'outgoing'>;
 export interface VoterSet {
   readonly voters: readonly NodeId[];
   readonly needed: number;
+  /** Set if a changed rule gives `needed`. */
+  readonly isChanged?: true;
 }
 
 export interface QuorumCount {
@@ -80,7 +82,8 @@ export function getVoters(configuration: Voters | null | undefined, nodes: reado
 /** Returns one set, or the old and then the new voters of a joint configuration (Raft §6). */
 export function listVoterSets({ voters, outgoing }: Voters, rule: QuorumRule): VoterSet[] {
   const sets = outgoing.length > 0 ? [outgoing, voters] : [voters];
-  return sets.map((set) => ({ voters: set, needed: getQuorumSize(set.length, rule) }));
+  const changed = typeof rule.size === 'object' && ({ isChanged: true } as const);
+  return sets.map((set) => ({ voters: set, needed: getQuorumSize(set.length, rule), ...changed }));
 }
 
 /** True if the voters that satisfy `isCounted` are a quorum. A configuration without voters has none. */

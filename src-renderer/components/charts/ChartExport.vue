@@ -8,7 +8,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed, ref, shallowRef, useTemplateRef } from 'vue';
-import { toFileStem } from '../../../src-main/api/index.ts';
+import { toFileStem, listChangedRuleNotes } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -17,6 +17,8 @@ import type { ChartTable } from './chart-table.ts';
 import { downloadTable } from './download-table.ts';
 import ChartSql from './ChartSql.vue';
 import FigureDialog from './FigureDialog.vue';
+import { useRunStore } from '../../stores/run.ts';
+import { useViewStore } from '../../stores/view.ts';
 
 /** The export menu of a chart, with its dialogs. */
 const props = defineProps<{
@@ -35,6 +37,8 @@ const props = defineProps<{
 }>();
 
 const announcer = useAnnouncer();
+const run = useRunStore();
+const view = useViewStore();
 const sqlOpen = ref(false);
 const figureOpen = ref(false);
 /** The figures as they were when their dialog was last opened. */
@@ -49,7 +53,10 @@ function focusMenuButton(event: Event): void {
 }
 
 function openFigure(): void {
-  exported.value = props.figures?.() ?? [];
+  const notes = view.needsRun && run.info ? listChangedRuleNotes(run.info) : [];
+  exported.value = (props.figures?.() ?? []).map((figure) =>
+    notes.length === 0 ? figure : { ...figure, note: [figure.note, ...notes].filter(Boolean).join(' ') },
+  );
   figureOpen.value = true;
 }
 async function save(name: string, load = props.table.loadWhole): Promise<void> {

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration, formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
+import {
+  formatDuration,
+  formatMilliseconds,
+  formatTimestamp,
+  hasChangedRule,
+} from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -52,6 +57,8 @@ const facts = computed(() => {
 const why = computed(() => {
   const value = row.value?.value;
   if (!row.value || !value) return null;
+  if (!value.isOwn && hasChangedRule(run.info, 'adopt'))
+    return `The node proposed ${value.command ?? 'a value'} (${value.reason}), because the changed rule adopt scored it highest.`;
   return value.isOwn
     ? `The node proposed ${value.command ?? 'a value'} (${value.reason}).`
     : `The node had to propose ${value.command ?? 'a value'} (${value.reason}), because that value may already have been chosen.`;
@@ -60,7 +67,7 @@ const ending = computed(() => {
   if (!row.value) return '';
   const { end, reason, by } = row.value;
   if (end === 'outbid')
-    return `${by === null ? 'A higher ballot' : capitalize(run.words.named(by))} preempted it: ${reason}. Acceptors that promised the higher ballot reject this one.`;
+    return `${by === null ? 'A higher ballot' : capitalize(run.words.named(by))} preempted it: ${reason}.${hasChangedRule(run.info, 'promise', 'accept') ? '' : ' Acceptors that promised the higher ballot reject this one.'}`;
   if (end === 'chosen') return `Its value is chosen, because a quorum has it on disk: ${reason}.`;
   return end === null ? 'The ballot is still in progress.' : `The ballot ended: ${reason}.`;
 });

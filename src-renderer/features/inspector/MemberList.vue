@@ -4,6 +4,7 @@ import type { ActiveConfiguration } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeConfigurationOrigin } from '../../../src-main/explain/wording/membership.ts';
+import { hasChangedRule } from '../../../src-main/api/index.ts';
 
 /**
  * Lists the members: the voters (both halves of a joint configuration) and the learners. Clicking one selects
@@ -63,8 +64,8 @@ const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
     </dd>
   </dl>
   <p v-if="joint" class="mt-1.5 text-t2">
-    This is a joint configuration: every decision needs a majority of both the old and the new voters{{
-      inForce.configuration.autoLeave ? '. The leader leaves it once it is committed' : ''
-    }}.
+    This is a joint configuration: every decision needs a
+    {{ hasChangedRule(run.info, 'votesNeeded', 'copiesNeeded') ? 'quorum' : 'majority' }} of both the old and
+    the new voters{{ inForce.configuration.autoLeave ? '. The leader leaves it once it is committed' : '' }}.
   </p>
 </template>

@@ -75,7 +75,7 @@ const why = computed<MessageExplanation | null>(() => {
   }
   // Nothing has gone wrong with a held message, so explain what it says.
   const explained = isHeld.value ? { ...message.value, fate: 'delivered' as const } : message.value;
-  return explainMessage(explained, chain.value?.effects ?? [], run.protocol);
+  return explainMessage(explained, chain.value?.effects ?? [], run.protocol, run.info ?? {});
 });
 const tone = computed(() => {
   const fate = message.value?.fate;

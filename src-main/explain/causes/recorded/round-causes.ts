@@ -13,6 +13,7 @@ import type { OutagePhase } from './outage-phases.ts';
 import { readRunTimers } from '../run-timers.ts';
 import { observe, type Suspect } from '../suspect.ts';
 import { createUnknown } from '../unknown-cause.ts';
+import { getChangedRuleCheck } from '../changed-rule-check.ts';
 
 const UNEXPLAINED_LENGTH: Suspect = {
   ...createUnknown(
@@ -46,6 +47,7 @@ export async function explainLongElection(
   const isSplitVote =
     sumRoundsMs(failed.filter(({ outcome }) => outcome === 'split')) > sumRoundsMs(failed) / 2;
   const text = `The first of ${pluralize(failed.length, 'failed round')} began.`;
+  const check = getChangedRuleCheck(info);
   const filter = { kinds: ['role' as const], sources: [...first.candidates] };
   const { events } = await ask('events', { fromNs: first.fromNs, toNs: first.toNs + 1, limit: 1, filter });
   return {
@@ -54,6 +56,7 @@ export async function explainLongElection(
     certainty: 'logged',
     role: 'prolonged',
     ...(isSplitVote && { isSplitVote, title: 'Split votes' }),
+    ...(check !== undefined && { check }),
     observations: [{ nodes: [], atNs: first.fromNs, text, events: events.map(({ event }) => event) }],
   };
 }
@@ -101,7 +104,7 @@ export async function explainRivalCandidate(
     kind: 'disruptive-member',
     node: rival.event.source,
     certainty: 'likely',
-    check: getNextCheck('failed-rounds', 'other'),
+    check: getChangedRuleCheck(info) ?? getNextCheck('failed-rounds', 'other'),
     observations: [
       observe(rival.event, `It started an election before it had heard that ${lost.leader} had won.`),
     ],

@@ -63,6 +63,7 @@ export interface AttemptSource {
   readonly coverage: Coverage;
   /** The quorum that elects a leader. */
   readonly quorum: QuorumRule;
+  readonly isVoteRuleChanged?: boolean;
   findMessage(id: MessageId): MessageDetail | null;
   findEvent(id: EventId): TraceEvent | undefined;
 }
@@ -296,10 +297,14 @@ export class AttemptTracker {
     const { votedFor } = voter;
     // A copy of a request that the voter has granted changes nothing.
     if (!isPre && this.findVote(source, term) === node && exchange.request?.type !== 'Prepare') return;
-    const logs = recorded ?? this.#compareLogs(exchange);
+    // Under a changed rule, a newer log is no reason to refuse.
+    const { isVoteRuleChanged = false } = this.#source;
+    const logs = isVoteRuleChanged ? undefined : (recorded ?? this.#compareLogs(exchange));
     const facts = { reason, ...(logs && { logs }) };
     const hasVoted = voter.term === term && votedFor !== null && votedFor !== node;
     if (reasonCode === 'ignored') [exchange.refusal, exchange.isIgnored] = [facts, true];
+    else if (isVoteRuleChanged && (reasonCode === 'log-behind' || reasonCode === 'changed-rule'))
+      exchange.refusal = { reasonCode: 'changed-rule', ...facts };
     else if (reasonCode === 'log-behind') exchange.refusal = { reasonCode, ...facts };
     else if (voter.term > term || (hasVoted && isPre))
       exchange.refusal = { reasonCode: 'higher-term', ...facts };

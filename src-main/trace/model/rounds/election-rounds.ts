@@ -38,9 +38,15 @@ export interface Vote {
   readonly status: VoteStatus;
   /**
    * Why the voter refused, if typed fields show it. `link-cut`: a fault blocked the message. `slow-voter`: a late voter
-   * had the request, and had not yet replied.
+   * had the request, and had not yet replied. `changed-rule`: a changed rule `vote` refused the candidate's log.
    */
-  readonly reasonCode?: 'log-behind' | 'voted-for-rival' | 'higher-term' | 'link-cut' | 'slow-voter';
+  readonly reasonCode?:
+    | 'log-behind'
+    | 'changed-rule'
+    | 'voted-for-rival'
+    | 'higher-term'
+    | 'link-cut'
+    | 'slow-voter';
   /** Set if the voter refused, and a fault blocked its reply, so that a vote would not have arrived either. */
   readonly isReplyCut?: true;
   /** The recorded reason for a refusal or a loss. It is only quoted. */

@@ -24,8 +24,13 @@ export function hasStatus(...statuses: VoteStatus[]): VoteTest {
   return ({ status }) => statuses.includes(status);
 }
 
+/** True if only the recorded reason says why the voter refused or ignored the request. */
+export function isRefusedOtherwise(vote: Vote): boolean {
+  return hasStatus('refused', 'ignored')(vote) && (!vote.reasonCode || vote.reasonCode === 'changed-rule');
+}
+
 /** True if the voter was down, paused or cut off. */
-function isUnavailable(vote: Vote): boolean {
+export function isUnavailable(vote: Vote): boolean {
   return hasStatus('down', 'paused')(vote) || isCutOff(vote);
 }
 
@@ -102,7 +107,7 @@ function findObstacle({ end, wasPaused, exchanges }: Attempt, poll: Poll, isDeci
   const obstacles: [RoundOutcome, VoteTest][] = [
     ['no-quorum', isUnavailable],
     ['log-behind', ({ reasonCode }) => reasonCode === 'log-behind'],
-    ['refused', (vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode],
+    ['refused', isRefusedOtherwise],
     ['preempted', ({ reasonCode }) => wasOutbid || reasonCode === 'higher-term'],
     // Without the rival, a voter with a newer log would still have refused.
     ['log-behind', ({ logs }) => logs !== undefined],

@@ -31,6 +31,7 @@ import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-
 import { queryEvent } from './events/events.ts';
 import { QuorumGapTracker } from '../../model/rounds/quorum-gaps.ts';
 import { readQuorums } from '../../model/quorums.ts';
+import { readChangedRules } from '../../../consensus/changed-rules/changed-rules.ts';
 
 /** The limits on the events that are read for one election, and on the candidacies that are listed. */
 const EVENTS_MAX = 200_000;
@@ -162,12 +163,14 @@ function readRounds(
   const wasAsleep = state.nodes.some(
     ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
   );
-  const { elect: quorum, commit } = readQuorums(readRunOptions(trace.database));
+  const options = readRunOptions(trace.database);
+  const { elect: quorum, commit } = readQuorums(options);
   const gaps = new QuorumGapTracker(quorum);
   gaps.observe(state);
   const tracker = new AttemptTracker(state, {
     coverage,
     quorum,
+    isVoteRuleChanged: readChangedRules(options)?.vote !== undefined,
     findMessage: (id) => queryMessage(trace, { id }),
     findEvent: (id) => queryEvent(trace, { id })?.event,
   });
