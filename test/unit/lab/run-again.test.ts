@@ -89,6 +89,24 @@ async function simulateScenario(text: string, seed: number): Promise<void> {
   await recordSimulatedScenario({ scenario, header, options, folder, traceFile: file });
 }
 
+describe('a run with a changed rule, run again', () => {
+  // The rule is only in the run's options, as it is after `--rule`.
+  const rules = { commit: 'true' };
+  beforeEach(async () => {
+    await simulateScenario(CRASH, 42);
+    edit(`UPDATE run SET options = json_set(options, '$.rules', json('${JSON.stringify(rules)}'))`);
+  });
+
+  it.each([{ seed: 7 }, { profile: 'raft-paper' }])('keeps the rule with %o', async (asked) => {
+    expect((await again(asked)).run).toMatchObject({ header: { options: { rules } } });
+  });
+
+  it('says that Paxos ignores it', async () => {
+    const { notes } = await again({ protocol: 'paxos', profile: 'raft-paper' });
+    expect(notes).toContainEqual(expect.stringMatching(/^Options ignored because Paxos .*rules/));
+  });
+});
+
 describe('a simulated scenario, run again with Paxos', () => {
   it('has the same steps, seed, timers and nodes, and lists the ignored options', async () => {
     await simulateScenario(CRASH, 42);
