@@ -43,7 +43,7 @@ export function restoreReplica(rows: readonly StorageRow[]): RestoredReplica {
 
 /**
  * Checks that no slot, in the log or in the snapshot, was accepted in a ballot above the promise, which would mean
- * that the stored promise is out of date.
+ * that the stored promise is out of date. Also checks that no value is newer than the ballot that proposed it.
  *
  * @throws Error if there is such a slot.
  */
@@ -55,7 +55,10 @@ export function assertNoSlotAbovePromise({ promise, log, snapshot }: RestoredRep
       );
   };
   check('snapshot/0', snapshot?.ballot);
-  for (const { first, ballot } of log.runs) check(`log/${first}`, ballot);
+  for (const { first, term, ballot = term } of log.runs) {
+    if (term > ballot) throw new Error(`Row log/${first} is malformed`);
+    check(`log/${first}`, ballot);
+  }
 }
 
 function readPromise(value: unknown): Term {
@@ -101,7 +104,6 @@ function restoreSlot({ key: index, value }: StorageRow, log: SlotLog): void {
     isNonNegativeInteger(ballot) &&
     isNonNegativeInteger(term) &&
     term > 0 &&
-    term <= ballot &&
     (kind === 'command' || kind === 'no-op') &&
     typeof data === 'string' &&
     (id === undefined || typeof id === 'string');

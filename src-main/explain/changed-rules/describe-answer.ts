@@ -1,7 +1,7 @@
 /** The sentences of a search that found no harm. They never call a rule safe. */
 import type { Harm, TriedRuns } from '../../api/index.ts';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
-import { formatList, pluralize, spellCount, uncapitalize } from '../../text/words.ts';
+import { formatList, pluralize, spellCount, spellNumber, uncapitalize } from '../../text/words.ts';
 import { countToleratedFailures, MAJORITY_QUORUMS, readQuorums } from '../../trace/model/quorums.ts';
 
 export const NO_HARM_HEADLINE = 'No harm was found';
@@ -39,7 +39,7 @@ export function listRemarks(
   return [
     ...(tolerated < usual
       ? [
-          `With these quorum sizes, ${spellCount(nodes, 'node')} are sure to survive ${failures}, and with majorities ${spellCount(usual, 'failure')}.`,
+          `With these quorum sizes, a cluster of ${spellCount(nodes, 'node')} tolerates ${failures}. With majorities, it tolerates ${spellNumber(usual)}.`,
         ]
       : []),
     ...assertions

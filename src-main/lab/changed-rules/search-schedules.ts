@@ -1,5 +1,4 @@
 /** The last stage of the search: random fault schedules, with crashes, snapshots, leases and all other options. */
-import { getHarmKind } from '../../checks/model/harms.ts';
 import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { runSchedule } from '../../simulation/run.ts';
 import { generateSchedule } from '../../simulation/schedule/generate.ts';
@@ -17,8 +16,8 @@ import {
 } from './counterexample.ts';
 import { DEADLINE_TIMEOUTS, playWithScaledDeadline } from './scale-deadline.ts';
 
-/** Each run of the shrinking takes about as long as one schedule. */
-const SHRINKING_RUNS_MAX = 120;
+/** Shrinking a schedule may take about this many events, and at most this many runs. */
+const SHRINKING = { events: 1_000_000, runs: 150 };
 
 export interface ScheduleStage {
   /** `changing` tries only the schedules that change the membership. */
@@ -37,20 +36,29 @@ export async function searchSchedules(
   const { protocol, nodes, schedules, seed: firstSeed = 1 } = request;
   const wanted = { protocol, options: listFixedOptions(request), ...(nodes !== undefined && { nodes }) };
   for (let seed = firstSeed, events = 0, share = 0; share < 1; seed++) {
-    const drawn = generateSchedule(seed, wanted);
-    const others = drawn.actions.filter((action) => !changesMembership(action));
-    const schedule = stage.membership === 'fixed' ? { ...drawn, actions: others } : drawn;
-    const isSkipped = stage.membership === 'changing' && others.length === drawn.actions.length;
-    const result = isSkipped ? undefined : runSchedule(schedule);
-    events += result?.events ?? 0;
+    const schedule = adapt(generateSchedule(seed, wanted), stage);
+    const result = schedule && (await runWithFairDeadline(schedule));
+    events += result?.eventCount ?? 0;
     share = schedules === undefined ? events / stage.eventsMax : (seed - firstSeed + 1) / schedules;
     if (result === undefined) continue;
     await report(Math.min(1, share));
     if (result.assertion !== undefined) stage.onAssertion(result.assertion);
-    const found = result.finding && (await confirmSchedule(schedule));
+    const found = confirmSchedule(result);
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** Returns undefined if the stage skips the schedule. */
+function adapt(drawn: Schedule, { membership }: ScheduleStage): Schedule | undefined {
+  const others = drawn.actions.filter((action) => !changesMembership(action));
+  if (membership === 'changing' && others.length === drawn.actions.length) return undefined;
+  // A node that reaches only part of a quorum can disturb its elections for a long time, even under the standard rules.
+  const stable = drawn.stable && {
+    ...drawn.stable,
+    rest: drawn.stable.rest.map((how) => (how === 'bridge' ? 'cut' : how)),
+  };
+  return { ...drawn, stable, actions: membership === 'fixed' ? others : drawn.actions };
 }
 
 /** A rule is judged with majorities unless it sets the sizes, and a timeout with the timers that its author has seen. */
@@ -71,15 +79,42 @@ function changesMembership(action: ScheduleAction): boolean {
   return action.kind === 'join' || (action.kind === 'fault' && action.fault.type === 'wiped-disk');
 }
 
-async function confirmSchedule(drawn: Schedule): Promise<Counterexample | undefined> {
-  const scaled = await playWithScaledDeadline(drawn.options.electionTimeoutMs.max, (longestMs) => {
+interface TriedSchedule extends PlayedRun {
+  readonly schedule: Schedule;
+  readonly eventCount: number;
+  readonly assertion: string | undefined;
+}
+
+/** Repeats a schedule that missed its usual deadline. Of the events, it keeps only the timers. */
+async function runWithFairDeadline(drawn: Schedule): Promise<TriedSchedule> {
+  let eventCount = 0;
+  const run = (
+    schedule: Schedule,
+    events: TraceEvent[],
+    keep?: (event: TraceEvent) => void,
+  ): TriedSchedule => {
+    const { finding, assertion, events: count } = runSchedule(schedule, keep);
+    eventCount += count;
+    return { schedule, events, findings: finding === undefined ? [] : [finding], eventCount, assertion };
+  };
+  const usual = run(drawn, []);
+  if (findHarm(usual) !== 'no-progress') return usual;
+  return playWithScaledDeadline(drawn.options.electionTimeoutMs.max, (longestMs) => {
+    const timers: TraceEvent[] = [];
     const schedule = withDeadline(drawn, DEADLINE_TIMEOUTS * longestMs * 1e6);
-    return { ...playSchedule(schedule), schedule };
+    return run(schedule, timers, (event) => event.kind === 'timer-armed' && timers.push(event));
   });
-  const [finding] = scaled.findings;
-  const kind = finding && getHarmKind(finding.rule);
+}
+
+function confirmSchedule(tried: TriedSchedule): Counterexample | undefined {
+  const [finding] = tried.findings;
+  const kind = findHarm(tried);
   if (finding === undefined || kind === undefined) return undefined;
-  const { schedule } = shrinkSchedule(scaled.schedule, finding, SHRINKING_RUNS_MAX);
+  const { schedule } = shrinkSchedule(
+    tried.schedule,
+    finding,
+    Math.min(SHRINKING.runs, SHRINKING.events / tried.eventCount),
+  );
   const changed = playSchedule(schedule);
   const standard = playSchedule({ ...schedule, options: replaceRules(schedule.options) });
   if (findHarm(standard) !== undefined) return undefined;

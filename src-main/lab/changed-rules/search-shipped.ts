@@ -1,10 +1,15 @@
 /** The second stage of the search: the scenarios of _Why?_ and of the planted bugs, with the rules in place of the bug. */
 import { parse } from 'yaml';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
-import { listApplicableProtocols, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { listApplicableProtocols } from '../../scenarios/cluster-setup.ts';
 import { listWhyEntries } from '../../scenarios/incidents/why-entry.ts';
 import { changesMembership, flattenSteps, listFaultsInStep } from '../../scenarios/language/step.ts';
-import { applyOptionOverrides, findOptionsProblem } from '../../scenarios/options.ts';
+import {
+  applyOptionOverrides,
+  findOptionsProblem,
+  splitOptionsByProtocolSupport,
+} from '../../scenarios/options.ts';
+import { readProfile } from '../../scenarios/profile.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import { listPlantedBugScenarios, loadBuiltInScenario, type Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -48,11 +53,11 @@ export async function searchShippedScenarios(
   ].filter(({ scenario }) => isFair(scenario, request, rules));
   let best: Counterexample | undefined;
   for (const [at, { scenario, text }] of shipped.entries()) {
-    const options = { rules, ...scenario.cluster.options, ...request.options } as OptionOverrides;
-    const cluster = { ...scenario.cluster, protocol, options };
-    const tried = { ...scenario, bug: undefined, cluster };
-    if (findOptionsProblem(protocol, applyOptionOverrides(resolveClusterSetup(tried).options), cluster.nodes))
-      continue;
+    const own = splitOptionsByProtocolSupport(scenario.cluster.options, protocol).known;
+    const options = { rules, ...own, ...request.options } as OptionOverrides;
+    const resolved = applyOptionOverrides(readProfile(scenario.cluster.profile, protocol).options, options);
+    if (findOptionsProblem(protocol, resolved, scenario.cluster.nodes) !== undefined) continue;
+    const tried = { ...scenario, bug: undefined, cluster: { ...scenario.cluster, protocol, options } };
     const harm = findHarm(await playScenario(tried, SCENARIO_MS_MAX));
     await report((at + 1) / shipped.length);
     // These scenarios have fixed deadlines, so the other stages judge progress.
