@@ -113,6 +113,15 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await takeBothThemes(page, 'given-logs', onlyView(page));
   });
 
+  it('show a changed rule and its answer', async () => {
+    const { page } = await open({ size: SIZE });
+    await click(page, 'Learn');
+    await click(page, 'Change a rule');
+    await click(page, 'Try this example');
+    await page.getByRole('button', { name: /^Why do voters/ }).waitFor({ timeout: WAIT_MS });
+    await takeBothThemes(page, 'change-a-rule', onlyView(page));
+  });
+
   it('show the end of a question of Why?', async () => {
     const { page } = await open({ size: { ...SIZE, height: 560 } });
     await click(page, 'Learn');

@@ -24,6 +24,7 @@ import { provisionRuntime } from '../e2e/runtime/provision.ts';
 import { missingTools, skipIfMissing, type Missing } from '../runner/missing.ts';
 import { electronForPackages } from './electron.ts';
 import { wrongFuses } from './fuses.ts';
+import { watchWrongRule } from '../e2e/harness/change-rule.ts';
 import { openWindow, readLicences } from './installed.ts';
 import { OWN_BYTES_MAX, sumFileSizes } from './package-size.ts';
 
@@ -145,7 +146,7 @@ describe('the Debian package', () => {
     expect(readFileSync(file, 'latin1')).toMatch(/\/FontName \/\w{6}\+Arimo/);
   });
 
-  it("shows all licences in the window, including Chromium's", async (context) => {
+  it("shows all licences in the window, including Chromium's, and breaks a changed rule", async (context) => {
     const display = await startDisplay();
     if (!display.available) return skipIfMissing(context, display);
     try {
@@ -155,6 +156,7 @@ describe('the Debian package', () => {
       const switches = ['--no-sandbox'];
       const onDisplay = { ...environment(), DISPLAY: display.name, WAYLAND_DISPLAY: '' };
       await openWindow(program, switches, onDisplay, async (page) => {
+        await watchWrongRule(page);
         expect(await readLicences(page)).toBe('Credits');
       });
     } finally {

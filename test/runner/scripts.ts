@@ -39,6 +39,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/incidents.ts'],
     isSeeded: true,
   },
+  rules: {
+    summary: 'tries to break changed rules whose verdicts are known, and repeats each harm on real processes',
+    run: ['test/campaigns/rules.ts'],
+  },
   why: {
     summary: 'runs the scenarios of each question of Why?, simulated and on real processes',
     run: ['test/campaigns/why.ts'],

@@ -16,6 +16,8 @@ import { openDataRoot } from '../../lab/files/data-root.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { isInteractive } from '../colour.ts';
+import { COLUMNS, wrapSentences } from '../format-answer.ts';
+import { wrapWithPrefix } from '../wrap-lines.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import type { HarmJson } from '../json/run-json.ts';
 import { printJson, printNotice, printWithHints, showStatus, UsageError } from '../output.ts';
@@ -40,7 +42,7 @@ export async function simulateRules(request: RuleSearchRequest, flags: OutputFla
   if (flags.json) printJson<'simulate --rule'>({ protocol, rules, harm, membershipHarm, tried, remarks });
   else {
     const saved = harm ?? membershipHarm;
-    const lines = answer.harm ? describeHarm(answer.harm) : describeOtherwise(answer);
+    const lines = answer.harm ? describeHarm(answer.harm) : [wrapSentences(describeOtherwise(answer))];
     printWithHints({
       text: [
         ...lines,
@@ -100,18 +102,21 @@ function saveHarm(
 }
 
 function describeHarm({ headline, needs, changed, standard }: Harm): string[] {
-  const steps = changed.steps.map(({ text, difference }, at) => {
-    const lines =
-      difference === undefined ? text : text.replace(difference, (marked) => `\n${MARK} ${marked}\n`);
-    return `${at + 1}. ${lines.trim().replaceAll(/ ?\n ?/g, '\n   ')}`;
+  const steps = changed.steps.flatMap(({ text, difference }, at) => {
+    const [before = '', after = ''] = difference === undefined ? [text] : text.split(difference);
+    const parts = [before, difference === undefined ? '' : `${MARK} ${difference}`, after].map((part) =>
+      part.trim(),
+    );
+    return parts
+      .filter((part) => part !== '')
+      .map((part, line) => wrapWithPrefix(part, line === 0 ? `${at + 1}. ` : '   ', COLUMNS));
   });
   return [
-    `${headline}. ${needs}`,
-    '',
+    wrapSentences([`${headline}. ${needs}`]),
     ...steps,
-    ...(steps.length === 0 ? [] : ['']),
-    `With your rule:         ${changed.outcome}`,
-    `With the standard rule: ${standard.outcome}`,
+    '',
+    wrapWithPrefix(changed.outcome, 'With your rule:         ', COLUMNS),
+    wrapWithPrefix(standard.outcome, 'With the standard rule: ', COLUMNS),
   ];
 }
 
@@ -119,7 +124,7 @@ function describeOtherwise({ tried, remarks, membershipHarm }: RuleAnswer): stri
   return [
     `${NO_HARM_HEADLINE}. ${describeNoHarm(tried)}`,
     ...remarks,
-    ...(membershipHarm ? ['', describeMembershipHarm(membershipHarm)] : []),
+    ...(membershipHarm ? [describeMembershipHarm(membershipHarm)] : []),
   ];
 }
 

@@ -22,6 +22,7 @@ const PARTS: Readonly<Record<string, Part>> = {
     pages: {
       primer: 'How Raft and Paxos work: leaders, elections, logs and quorums.',
       'break-a-cluster': 'Kill nodes, partition the network and inject other faults.',
+      'change-a-rule': 'Type your own version of a rule of Raft or Paxos, and see whether it causes harm.',
       'given-logs':
         'Check whether the logs of an exam question are possible, who can win, and which entries are safe.',
       teaching: 'Choose exercises for a workshop, hand them out and grade your students.',

@@ -1,4 +1,6 @@
 /** Generates the tables of protocol options and profiles. */
+import { CHANGEABLE_RULES, listChangeableRules } from '../../../src-main/consensus/changed-rules/catalog.ts';
+import { RULE_QUESTIONS } from '../../../src-main/explain/changed-rules/rule-questions.ts';
 import type { OptionSchema } from '../../../src-main/consensus/option-schema.ts';
 import { OPTION_DESCRIPTIONS } from './reference/option-descriptions.ts';
 import {
@@ -39,6 +41,8 @@ function valuesOf(form: OptionSchema): string {
       return `\`min\`, \`max\`: ${valuesOf(form.of)}`;
     case 'by-phase':
       return `\`prepare\`, \`accept\`: ${valuesOf(form.of)}`;
+    case 'rules':
+      return 'an [expression](change-a-rule.md#the-rules) per rule';
     case 'by-node':
       return `per node: ${valuesOf(form.of)}`;
   }
@@ -54,6 +58,7 @@ function valueText(value: unknown): string {
 function defaultOf(protocol: ProtocolId, name: OptionName): string {
   if (TIMERS.has(name)) return 'set by the profile';
   if (name === 'quorums') return 'majorities';
+  if (name === 'rules') return 'none';
   return valueText((PROTOCOLS[protocol].options.defaults as Partial<AllProtocolOptions>)[name]);
 }
 
@@ -100,7 +105,7 @@ function profileTimers(): string {
 function profileOptions(profiles: readonly Profile[]): string {
   const cell = ({ options }: Profile, name: OptionName): string => {
     const text = valueText((options as Partial<AllProtocolOptions>)[name]);
-    return TIMERS.has(name) || text === defaultOf('raft', name) ? '' : text;
+    return TIMERS.has(name) || name === 'rules' || text === defaultOf('raft', name) ? '' : text;
   };
   const names = namesOf('raft').filter((name) => profiles.some((profile) => cell(profile, name)));
   const columns = profiles.filter((profile) => names.some((name) => cell(profile, name)));
@@ -110,7 +115,21 @@ function profileOptions(profiles: readonly Profile[]): string {
   );
 }
 
+function changeableRules(): string {
+  const tabulate = (protocol: string, title: string): string =>
+    table(
+      [title, 'question', 'variables', 'standard rule'],
+      listChangeableRules(protocol).map((name) => {
+        const { variables, standard } = CHANGEABLE_RULES[name];
+        const { question, note = '' } = RULE_QUESTIONS[name];
+        return [code(name), `${question} ${note}`.trim(), variables.map(code).join(', '), code(standard)];
+      }),
+    );
+  return `${tabulate('raft', 'Raft')}\n\n${tabulate('paxos', 'Paxos')}`;
+}
+
 export const optionTables: Readonly<Record<string, TableMaker>> = {
+  'changeable-rules': changeableRules,
   'options-raft': raftOptions,
   'options-paxos': paxosOptions,
   profiles: profileTimers,

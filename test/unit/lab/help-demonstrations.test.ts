@@ -128,6 +128,13 @@ const QUERIES = [
 const findFirst = (typed: string): string | undefined => searchHelp(index, typed, 1)[0]?.id;
 
 describe('the first result in Help', () => {
+  it.each(['change a rule', 'can I try my own commit rule?', 'custom variant of Raft'])(
+    'for "%s" is Change a rule',
+    (typed) => {
+      expect(findFirst(typed)).toContain('change-a-rule');
+    },
+  );
+
   // A new question can change a few ranks without making the search worse.
   it('answers at least 85% of the questions about Raft and Paxos', () => {
     const misses = QUERIES.filter(

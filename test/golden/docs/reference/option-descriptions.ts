@@ -17,6 +17,7 @@ export const OPTION_DESCRIPTIONS: Readonly<Record<keyof AllProtocolOptions, Opti
     source: '§5.2, §9.3',
   },
   heartbeatMs: { purpose: 'the interval between heartbeats', source: '§5.2' },
+  rules: { purpose: 'your own versions of the protocol’s rules, which may be harmful' },
   termStartNoOp: {
     purpose: 'a new leader appends an empty entry, so that entries from earlier terms can commit',
     source: '§5.4.2, §8',
