@@ -17,6 +17,8 @@ import {
 } from '../../trace/wording/describe-unrepeated.ts';
 import { formatList } from '../wording/format.ts';
 import type { ComparedRunResults } from './load-compared-run.ts';
+import { listChangeableRules } from '../../consensus/changed-rules/catalog.ts';
+import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
 
 type Run = Pick<ComparedRunResults, 'info' | 'actions' | 'forkNs'>;
 type Side = Run & { readonly name: 'A' | 'B' };
@@ -102,6 +104,10 @@ function listSettings(run: Run): Map<string, string> {
     ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
     ...(heartbeatMs !== undefined && { heartbeatMs }),
     ...options,
+    rules: {
+      ...Object.fromEntries(listChangeableRules(info.protocol).map((name) => [name, 'the standard rule'])),
+      ...readChangedRules(options),
+    },
     ...listLoad(run),
   });
 }

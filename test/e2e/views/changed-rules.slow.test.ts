@@ -6,6 +6,7 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../../src-main/scenarios/scenario.ts';
+import { skipIfMissing } from '../../runner/missing.ts';
 import { writeTree } from '../../support/write-tree.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { saveDownload } from '../harness/downloads.ts';
@@ -13,6 +14,8 @@ import { openAllRuns } from '../harness/home.ts';
 import { chooseInRunMenu, goTo } from '../harness/navigation.ts';
 import { takeThemeScreenshots } from '../harness/pictures.ts';
 import { inSharedWindow } from '../harness/shared-window.ts';
+import { findMissingRequirement, launchChromium } from '../harness/launch.ts';
+import { openReplayPage, writeReplayPage } from '../harness/replay-page.ts';
 
 const WAIT = { timeout: 60_000 };
 const SENTENCE = 'This run uses a changed rule: vote = candidate.lastIndex >= voter.lastIndex.';
@@ -70,11 +73,22 @@ inSharedWindow('desktop', 'a run with a changed rule', (share) => {
       .getByRole('region', { name: /^Run A/ })
       .getByText(SENTENCE)
       .waitFor(WAIT);
-    expect(await bars.count()).toBe(1);
+    await expect.poll(() => bars.count()).toBe(1);
     await takeThemeScreenshots(window, 'changed-rule-compare');
 
     await openAllRuns(page);
     await page.getByRole('row').getByText(SENTENCE).waitFor(WAIT);
     await takeThemeScreenshots(window, 'changed-rule-runs');
   });
+});
+
+it('names the rule on the replay page', async (context) => {
+  skipIfMissing(context, findMissingRequirement('browser'));
+  const browser = await launchChromium();
+  try {
+    const { page } = await openReplayPage(browser, await writeReplayPage(traceFile));
+    await expect.poll(() => page.getByTestId('changed-rules').allInnerTexts(), WAIT).toEqual([SENTENCE]);
+  } finally {
+    await browser.close();
+  }
 });

@@ -383,6 +383,9 @@ it('names the settings that differ, but not one that only one trace records', ()
     'B changes electionTimeoutMs from 150–300 to 1000–2000.',
     'B turns on preVote.',
   ]);
+  expect(nameChanges({ options: { ...options, rules: { commit: 'true' } } })).toEqual([
+    'B changes rules.commit from the standard rule to true.',
+  ]);
   expect(nameChanges({})).toEqual([]);
 });
 
