@@ -2,6 +2,7 @@
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import { formatEventId, type EventOf, type Nanoseconds, type TraceEvent } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { describeConfigurationEntry } from '../../trace/model/state/members.ts';
 import { formatEntryData, formatValue } from '../../trace/wording/format-write.ts';
 
 /** An entry of a Raft log, or the value of a Paxos slot. The index and the term identify it. */
@@ -60,10 +61,13 @@ export type Decision = Readonly<Details> &
     /** The term or ballot of that attempt. */
     readonly term: Term;
     readonly atNs: Nanoseconds;
+    /** The number of voters in the node's configuration. */
+    readonly nodes: number;
   };
 export type DecisionOf<Kind extends Decision['kind']> = Extract<Decision, { readonly kind: Kind }>;
 
 interface NodeFacts {
+  nodes: number;
   log: Log;
   /** The highest term that the node has entered, or ballot that it has promised. */
   promised: Term;
@@ -98,6 +102,8 @@ class DecisionReader {
 
   read(event: TraceEvent): void {
     const facts = this.#factsOf(event.source);
+    if (event.kind === 'configuration' ? event.stage !== 'committed' : event.kind === 'node-started')
+      facts.nodes = ('configuration' in event && event.configuration?.voters.length) || facts.nodes;
     if (event.kind === 'send') this.#readSend(event, facts);
     else if (event.kind === 'deliver') this.#readDelivery(event, facts);
     else if (event.kind === 'role' || event.kind === 'ballot') this.#readAttempt(event, facts);
@@ -114,17 +120,18 @@ class DecisionReader {
 
   #factsOf(node: NodeId): NodeFacts {
     const attempt = { term: 0, log: new Map(), voters: [], confirmed: new Map() };
-    const facts = this.#nodes.get(node) ?? { log: new Map(), promised: 0, attempt };
+    const facts = this.#nodes.get(node) ?? { nodes: 0, log: new Map(), promised: 0, attempt };
     this.#nodes.set(node, facts);
     return facts;
   }
 
   #add(node: NodeId, atNs: Nanoseconds, details: Details, by?: { from: NodeId; term: Term }): void {
-    const { log, attempt } = this.#factsOf(node);
+    const { log, attempt, nodes } = this.#factsOf(node);
     this.decisions.push({
       ...details,
       node,
       log,
+      nodes,
       owner: by?.from ?? node,
       term: by?.term ?? attempt.term,
       atNs,
@@ -198,11 +205,7 @@ class DecisionReader {
       const index = first + at;
       const data = entries?.[at]?.data;
       const key = `${index} ${term}`;
-      if (data !== undefined)
-        this.#names.set(
-          key,
-          data === '' ? `the no-op of ${this.#words.named(term)}` : formatEntryData(data, 'label'),
-        );
+      if (data !== undefined) this.#names.set(key, this.#nameEntry(data, term));
       return { index, term, ballot, name: this.#names.get(key) ?? `${this.#words.entry} ${index}` };
     });
     const { delivery, attempt, truncated: before = facts.log } = facts;
@@ -215,6 +218,12 @@ class DecisionReader {
       this.#add(source, atNs, { kind: 'propose', values, replaced, voters: [...attempt.voters] });
     else if (event.kind !== 'choose') this.#add(source, atNs, { kind: 'store', values, replaced }, delivery);
     facts.log = new Map([...facts.log, ...values.map((value) => [value.index, value] as const)]);
+  }
+
+  #nameEntry(data: string, term: Term): string {
+    if (data === '') return `the no-op of ${this.#words.named(term)}`;
+    const members = describeConfigurationEntry(data);
+    return members === undefined ? formatEntryData(data, 'label') : `the change to “${members}”`;
   }
 
   #readCommit(event: EventOf<'commit'>, { log, attempt, delivery }: NodeFacts): void {

@@ -20,7 +20,6 @@ export interface RuleContext {
   readonly words: ProtocolVocabulary;
   readonly rules: ChangedRules;
   readonly quorums: Quorums;
-  readonly nodes: number;
 }
 
 type Sentences = readonly [situation: string, verdicts: string];
@@ -110,9 +109,9 @@ function describeVote(
 }
 
 function describeWin(
-  { node, term, voters }: DecisionOf<'win'>,
+  { node, term, voters, nodes }: DecisionOf<'win'>,
   isOwn: boolean,
-  { words, quorums, nodes }: RuleContext,
+  { words, quorums }: RuleContext,
 ): Sentences {
   const needed = getQuorumSize(nodes, (isOwn ? MAJORITY_QUORUMS : quorums).elect);
   const from = voters.length === 1 ? 'its own' : `from ${formatList(voters.map((voter) => voter.node))}`;
@@ -173,9 +172,9 @@ function describeCommit(
   // If both rules commit, they differ in the one that commits more.
   const isOwn = rival === undefined ? isOwnFirst : lastOf(decision).index > lastOf(rival).index;
   const further = rival === undefined || isOwn ? decision : rival;
-  const { node, owner, term, copies, body } = further;
+  const { node, owner, term, copies, body, nodes } = further;
   const { name, index, term: entryTerm } = lastOf(further);
-  const { words, quorums, nodes } = context;
+  const { words, quorums } = context;
   if (node !== owner) {
     const matched = (body.prevLogIndex ?? 0) + (body.entries?.count ?? 0);
     return [

@@ -60,7 +60,6 @@ export function explainHarm(run: HarmfulRun): ExplainedHarm {
   const difference = findDifference(changed, standard, {
     words,
     rules,
-    nodes,
     quorums: readQuorums(options),
   });
   // The answer to the client follows the commit within the same step.

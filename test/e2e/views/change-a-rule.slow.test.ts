@@ -26,7 +26,9 @@ inAnyWindow('Change a rule', (open) => {
       await page.getByRole('article', { name: 'Answer' }).waitFor();
       await page.reload();
       await page.getByText('x=blue was acknowledged, and is lost').waitFor();
-      expect(await page.getByRole('textbox').inputValue()).toBe('candidate.lastTerm >= voter.lastTerm');
+      await expect
+        .poll(() => page.getByRole('textbox').inputValue())
+        .toBe('candidate.lastTerm >= voter.lastTerm');
       await expectAccessible(page);
 
       await typeVoteRule(page, 'candidate.lastTerm = voter.lastTerm');
@@ -40,7 +42,7 @@ inAnyWindow('Change a rule', (open) => {
       await page.getByText('This answer is for Raft with').waitFor();
 
       await correctRule(page);
-      await page.getByText(/^The lab tried 20,000 short walks.*This is no proof/).waitFor();
+      await page.getByText(/^The lab tried 12,000 short walks.*This is no proof/).waitFor();
       await click('Start a cluster with the rule');
       await page.getByRole('button', { name: 'Stop run' }).waitFor(SEARCH_WAIT);
       await page.getByText('? candidate.lastIndex >= voter.lastIndex').first().waitFor();
@@ -67,7 +69,7 @@ inAnyWindow('Change a rule', (open) => {
       await page
         .getByRole('heading', { name: 'With your rule, two values are chosen for one slot' })
         .waitFor(SEARCH_WAIT);
-      expect(await page.getByRole('textbox').inputValue()).toBe('0');
+      await expect.poll(() => page.getByRole('textbox').inputValue()).toBe('0');
 
       await click('Run on real nodes');
       await page.getByText('Saved', { exact: true }).waitFor(SEARCH_WAIT);

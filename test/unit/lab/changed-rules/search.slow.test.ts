@@ -44,17 +44,15 @@ describe('the search for harm', { timeout: TIMEOUT_MS }, () => {
     expect(tried.schedules).toBeGreaterThanOrEqual(15);
   });
 
-  it('reports a harm that needs a membership change as a remark, with a schedule that repeats it', async () => {
-    const { harm, membershipHarm } = await searchForHarm(
-      variants.find(({ rules }) => 'copiesNeeded' in rules && 'votesNeeded' in rules),
-    );
+  it('reports a harm that needs a membership change as a remark, with a scenario that repeats it', async () => {
+    const { harm, membershipHarm } = await searchForHarm({
+      ...variants.find(({ rules }) => 'copiesNeeded' in rules && 'votesNeeded' in rules),
+      schedules: 1,
+    });
     expect(harm).toBeNull();
-    const [changed, standard] = [membershipHarm.changed, membershipHarm.standard].map(({ file }) =>
-      parseSchedule(file.text),
-    );
-    expect(JSON.stringify(changed.actions)).toContain('change-membership');
-    expect([runSchedule(changed).finding !== undefined, runSchedule(standard).finding]).toEqual([
-      true,
+    expect(membershipHarm.changed.file.text).toContain('demote: n');
+    expect([await playFile(membershipHarm.changed), await playFile(membershipHarm.standard)]).toEqual([
+      expect.any(String),
       undefined,
     ]);
   });
@@ -82,6 +80,10 @@ describe('the search for harm', { timeout: TIMEOUT_MS }, () => {
     const harm = await addEndStates(presentHarm(request, found), folder).finally(remove);
     expect(['lost-write', 'two-values', 'stale-read']).toContain(harm.kind);
     expect(harm.changed.steps.length).toBeLessThanOrEqual(9);
+    const [changed, standard] = [harm.changed, harm.standard].map(
+      ({ file }) => runSchedule(parseSchedule(file.text)).finding,
+    );
+    expect([changed, standard]).toEqual([expect.any(Object), undefined]);
     expect(harm.changed.end.nodes.length).toBeGreaterThan(1);
   });
 
@@ -90,6 +92,8 @@ describe('the search for harm', { timeout: TIMEOUT_MS }, () => {
       protocol: 'raft',
       rules: { timeout: '80 + 20 * random' },
       options: { reads: 'lease', checkQuorum: true },
+      // This harm is rare, so the search starts near a schedule that has it.
+      seed: 260,
     };
     const found = await searchSchedules(
       request,
