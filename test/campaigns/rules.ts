@@ -25,7 +25,7 @@ function lab(...args: string[]) {
 }
 
 function repeatsOnProcesses({ scenario, kind }): boolean {
-  const { findings } = lab('check', lab('run', scenario).json.trace).json;
+  const { findings } = lab('run', scenario).json;
   return findings.some(({ rule }) => getHarmKind(rule) === kind);
 }
 

@@ -9,8 +9,10 @@ import {
   describeTried,
   NO_HARM_HEADLINE,
 } from '../../explain/changed-rules/describe-answer.ts';
+import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
+import { parseProtocolId } from '../../consensus/protocols.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
-import type { RuleSearchRequest } from '../../lab/changed-rules/counterexample.ts';
+import { replaceRules, type RuleSearchRequest } from '../../lab/changed-rules/counterexample.ts';
 import { searchForHarm } from '../../lab/changed-rules/search-for-harm.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
@@ -20,22 +22,25 @@ import { COLUMNS, wrapSentences } from '../format-answer.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import type { HarmJson } from '../json/run-json.ts';
-import { printJson, printNotice, printWithHints, showStatus, UsageError } from '../output.ts';
-
-interface OutputFlags {
-  readonly out?: string | undefined;
-  readonly force?: boolean | undefined;
-  readonly json?: boolean | undefined;
-}
+import {
+  parseIntegerFlag,
+  printJson,
+  printNotice,
+  printWithHints,
+  showStatus,
+  UsageError,
+} from '../output.ts';
+import { requestOf, SCHEDULES_MAX, SEED_MAX, type SimulateFlags } from './simulate-flags.ts';
 
 const EXIT_INTERRUPTED = 130;
 /** Starts the line on which the two rules first decide differently. */
 const MARK = '→';
 
-export async function simulateRules(request: RuleSearchRequest, flags: OutputFlags): Promise<number> {
+export async function simulateRules(flags: SimulateFlags, rules: ChangedRules): Promise<number> {
+  const request = readRequest(flags, rules);
   const answer = await searchInterruptibly(request);
   if (answer === undefined) return EXIT_INTERRUPTED;
-  const { protocol, rules } = request;
+  const { protocol } = request;
   const { tried, remarks } = answer;
   const harm = answer.harm && saveHarm(answer.harm, flags);
   const membershipHarm = answer.membershipHarm && saveHarm(answer.membershipHarm, flags);
@@ -52,6 +57,24 @@ export async function simulateRules(request: RuleSearchRequest, flags: OutputFla
     });
   }
   return harm === null ? 0 : 1;
+}
+
+function readRequest(flags: SimulateFlags, rules: ChangedRules): RuleSearchRequest {
+  const unused = (['bug', 'replay', 'workers'] as const).find((name) => flags[name] !== undefined);
+  if (unused !== undefined)
+    throw new UsageError(`--rule cannot be combined with --${unused}. Remove one of them.`);
+  const protocol = parseProtocolId(flags.protocol);
+  const { nodes, options } = requestOf(flags);
+  const { schedules, firstSeed } = flags;
+  return {
+    protocol,
+    rules,
+    nodes,
+    options: replaceRules(options ?? {}),
+    schedules:
+      schedules === undefined ? undefined : parseIntegerFlag('--schedules', schedules, 1, SCHEDULES_MAX),
+    seed: firstSeed === undefined ? undefined : parseIntegerFlag('--first-seed', firstSeed, 0, SEED_MAX),
+  };
 }
 
 function searchInterruptibly(request: RuleSearchRequest): Promise<RuleAnswer | undefined> {
@@ -77,7 +100,7 @@ function searchInterruptibly(request: RuleSearchRequest): Promise<RuleAnswer | u
 
 function saveHarm(
   { kind, headline, nodes, messages, changed, standard }: Harm,
-  { out, force }: OutputFlags,
+  { out, force }: SimulateFlags,
 ): HarmJson {
   const { format, text } = changed.file;
   const folder = path.resolve(out ?? openDataRoot().counterexamples);

@@ -219,7 +219,7 @@ function judgeStall({ changed, nodes }: HarmfulRun, words: ProtocolVocabulary): 
     kind: 'no-progress',
     harm: nameHarm('no-progress', words),
     outcomes: [
-      `${who} up and connected, but no write is ${words.committed}, even when the timers run.`,
+      `${who} up and connected, but no new write is ${words.committed}, even when the timers run.`,
       `The next write is ${words.committed}.`,
     ],
   };

@@ -1,4 +1,4 @@
-/** The second stage of the search: the scenarios of _Why?_ and of the planted bugs, with the rules in place of the bug. */
+/** The second stage of the search: the scenarios of _Why?_, with the changed rules in place of any planted bug. */
 import { parse } from 'yaml';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
 import { listApplicableProtocols } from '../../scenarios/cluster-setup.ts';
@@ -11,7 +11,7 @@ import {
 } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
-import { listPlantedBugScenarios, loadBuiltInScenario, type Scenario } from '../../scenarios/scenario.ts';
+import { loadBuiltInScenario, type Scenario } from '../../scenarios/scenario.ts';
 import {
   assumesFixedMembership,
   findHarm,
@@ -47,10 +47,9 @@ export async function searchShippedScenarios(
   if (rules === undefined) return undefined;
   const { protocol } = request;
   const questions = listWhyEntries().filter(({ topic }) => (topic === 'raft') === (protocol === 'raft'));
-  const shipped = [
-    ...questions.map(({ name }) => loadBuiltInScenario(name)),
-    ...listPlantedBugScenarios(),
-  ].filter(({ scenario }) => isFair(scenario, request, rules));
+  const shipped = questions
+    .map(({ name }) => loadBuiltInScenario(name))
+    .filter(({ scenario }) => isFair(scenario, request, rules));
   let best: Counterexample | undefined;
   for (const [at, { scenario, text }] of shipped.entries()) {
     const own = splitOptionsByProtocolSupport(scenario.cluster.options, protocol).known;

@@ -42,7 +42,7 @@ inAnyWindow('Change a rule', (open) => {
       await page.getByText('This answer is for Raft with').waitFor();
 
       await correctRule(page);
-      await page.getByText(/^The lab tried 12,000 short walks.*This is no proof/).waitFor();
+      await page.getByText(/^The lab tried 10,000 short walks.*This is no proof/).waitFor();
       await click('Start a cluster with the rule');
       await page.getByRole('button', { name: 'Stop run' }).waitFor(SEARCH_WAIT);
       await page.getByText('? candidate.lastIndex >= voter.lastIndex').first().waitFor();
