@@ -51,7 +51,7 @@ inAnyWindow('Change a rule', (open) => {
   );
 
   it(
-    'is reached from a question and from Help, and runs, measures and saves the counterexample',
+    'is reached from a question, and runs, measures and saves the counterexample',
     { timeout: TEST_MS },
     async () => {
       const { page } = await open({});
@@ -77,7 +77,7 @@ inAnyWindow('Change a rule', (open) => {
       await page.getByText('My scenarios · Saved').waitFor(SEARCH_WAIT);
       await choose('Measure it');
       await page
-        .getByText(/adopt: 0/)
+        .getByText(/adopt = 0/)
         .first()
         .waitFor(SEARCH_WAIT);
     },
