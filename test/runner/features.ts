@@ -74,6 +74,13 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
     tests:
       'cluster/scenarios/gallery-service cluster/scenarios/incidents e2e/views/incidents cluster/scenarios/why e2e/views/why',
   },
+  'changed rules': {
+    files: `src-main/consensus/changed-rules src-main/lab/changed-rules src-main/explain/changed-rules
+      src-main/simulation/walks src-renderer/features/changed-rules src-renderer/views/ChangeRuleView.vue`,
+    tests: `unit/consensus/changed-rules unit/lab/changed-rules unit/cli/simulate-rules
+      unit/experiments/trials/changed-rules cluster/scenarios/changed-rules e2e/views/change-a-rule
+      e2e/views/changed-rules`,
+  },
   traces: {
     files: 'src-main/trace',
     tests: 'unit/trace cluster/traces/twins',

@@ -92,8 +92,11 @@ export function describeLogEnd(log: Holder['log']): string {
   return last === undefined ? 'is empty' : `ends with ${last.name} (entry ${last.index}, term ${last.term})`;
 }
 
-function describePromised(promised: number, { words }: RuleContext): string {
-  return promised === 0 ? 'has promised nothing' : `has promised ${words.named(promised)}`;
+function describePromised(promised: number, asked: number, { words }: RuleContext): string {
+  if (promised === 0) return 'has promised nothing';
+  return promised === asked
+    ? 'has promised this ballot'
+    : `has promised the ${promised > asked ? 'higher' : 'lower'} ${words.named(promised)}`;
 }
 
 function describeVote(
@@ -103,7 +106,7 @@ function describeVote(
 ): Sentences {
   const { words } = context;
   const situation = words.promised
-    ? `${owner} asks ${node}, which ${describePromised(promised, context)}, for a promise for ${words.named(term)}.`
+    ? `${owner} asks ${node}, which ${describePromised(promised, term, context)}, for a promise for ${words.named(term)}.`
     : `${owner} asks ${node} for a vote in term ${term}. The log of ${owner} ${describeLogEnd(candidate)}, and that of ${node} ${describeLogEnd(log)}.`;
   return [situation, contrast(isGranted, 'grants', 'refuses', `the ${words.vote}`)];
 }
@@ -137,7 +140,7 @@ function describeRejection(
       ? ` and has accepted ${accepted.name} in ${named(accepted.ballot)}`
       : '';
   const situation = isPaxos
-    ? `The Accept of ${owner} for ${named(term)} reaches ${node}, which ${describePromised(promised, context)}${earlier}.`
+    ? `The Accept of ${owner} for ${named(term)} reaches ${node}, which ${describePromised(promised, term, context)}${earlier}.`
     : held === undefined
       ? `${owner} asks ${node} to append at the start of its log.`
       : `${owner} asks ${node} to continue after entry ${prevLogIndex}, which has term ${prevLogTerm} on ${owner}. On ${node}, that entry is ${held.name} from term ${held.term}.`;
@@ -152,13 +155,12 @@ function describeAdoption(
   const index = own.values[0]?.index ?? 0;
   const reports = own.voters.flatMap(({ node, log }) => {
     const value = log.get(index);
-    return value
-      ? `${node} reports ${value.name} from ${words.named(value.ballot)}`
-      : `${node} reports nothing`;
+    const verb = node === own.node ? `${node} itself has` : `${node} reports`;
+    return value ? `${verb} ${value.name} from ${words.named(value.ballot)}` : `${verb} nothing`;
   });
   return [
     `For slot ${index}, ${formatList(reports)}.`,
-    `Your rule proposes ${own.values[0]?.name}, and the standard rule proposes ${standard.values[0]?.name}.`,
+    `Your rule proposes ${own.values[0]?.name}, and the standard rule proposes ${standard.values[0]?.name}, which has the highest ballot.`,
   ];
 }
 
@@ -178,8 +180,10 @@ function describeCommit(
   if (node !== owner) {
     const matched = (body.prevLogIndex ?? 0) + (body.entries?.count ?? 0);
     return [
-      `${node} has ${name} as entry ${index}. It hears from ${owner} that ${describePrefix(body.leaderCommit ?? 0)} committed, in a message that ${matched === 0 ? 'compares no entry of the two logs' : `shows that the logs match up to entry ${matched}`}.`,
-      contrast(isOwn, `commits ${name} on ${node}`, 'waits'),
+      `${node} has ${name} as entry ${index}. It hears from ${owner} that ${describePrefix(body.leaderCommit ?? 0)} committed. That message ${matched < index ? 'does not show' : 'shows'} that ${owner} has the same entry ${index}.`,
+      isOwn
+        ? `Your rule commits ${name} on ${node}, and the standard rule does not.`
+        : `Your rule does not commit ${name} on ${node}, and the standard rule does.`,
     ];
   }
   const needed = getQuorumSize(nodes, (isOwn ? MAJORITY_QUORUMS : quorums).commit);

@@ -11,8 +11,14 @@ import { describeLogEnd, type Difference } from './describe-difference.ts';
 type Item =
   | Decision
   | (Pick<Decision, 'owner' | 'node' | 'term' | 'atNs'> & Difference & { readonly kind: 'difference' });
-/** The value that was first committed at each index, and the node that committed it. */
-type Commits = Map<LogIndex, { readonly value: Value; readonly node: NodeId }>;
+
+/** What the earlier sentences have told. */
+interface Told {
+  /** The value that was first committed at each index, and the node that committed it. */
+  readonly commits: Map<LogIndex, { readonly value: Value; readonly node: NodeId }>;
+  /** The highest term that has a leader. */
+  newestTerm: number;
+}
 
 export interface Story {
   readonly decisions: readonly Decision[];
@@ -52,9 +58,9 @@ export function describeSteps(
       atNs,
     });
   }
-  const commits: Commits = new Map();
+  const told: Told = { commits: new Map(), newestTerm: 0 };
   const steps = groupByOwner(items.filter((item) => isNeeded(item, items, stableNs))).flatMap(
-    (group) => new StepWriter(group, words, commits).write() ?? [],
+    (group) => new StepWriter(group, words, told).write() ?? [],
   );
   const isKept = (step: HarmStep, at: number): boolean =>
     step.difference !== undefined || at > steps.length - STEPS_MAX;
@@ -113,16 +119,15 @@ class StepWriter {
   /** The items that no sentence has told yet. */
   readonly #items: Item[];
   readonly #words: ProtocolVocabulary;
-  readonly #commits: Commits;
+  readonly #told: Told;
   readonly #sentences: string[] = [];
   #subject: string | undefined;
 
-  /** @param commits Those of the earlier steps. This step adds its own. */
-  constructor(items: readonly Item[], words: ProtocolVocabulary, commits: Commits) {
+  constructor(items: readonly Item[], words: ProtocolVocabulary, told: Told) {
     this.#all = items;
     this.#items = [...items];
     this.#words = words;
-    this.#commits = commits;
+    this.#told = told;
   }
 
   /** Returns undefined if nothing happens that the story needs. */
@@ -196,7 +201,7 @@ class StepWriter {
 
   #tellVote({ node, owner, isGranted, reason, comparesLogs, log, candidate }: DecisionOf<'vote'>): void {
     const why = comparesLogs
-      ? `its log ${describeLogEnd(log)}, and that of ${owner} ${describeLogEnd(candidate)}`
+      ? `the log of ${node} ${describeLogEnd(log)}, and that of ${owner} ${describeLogEnd(candidate)}`
       : reason;
     this.#say(
       node,
@@ -206,6 +211,7 @@ class StepWriter {
 
   #tellWin({ node, term, voters }: DecisionOf<'win'>): void {
     const { named, isLed, vote, votes } = this.#words;
+    this.#told.newestTerm = Math.max(this.#told.newestTerm, term);
     const others = voters.slice(1).map((voter) => voter.node);
     const support =
       others.length === 0
@@ -234,10 +240,15 @@ class StepWriter {
       (item) => item.term === term && listStored(item.node) === values.map(({ index }) => index).join(),
     );
     const holders = [...new Set([node, ...copies.map((item) => item.node)])];
-    const replaced = [
-      ...new Set([...own, ...copies].flatMap((item) => item.replaced.map(({ name }) => name))),
-    ];
-    const instead = replaced.length === 0 ? '' : `, in place of ${formatList(replaced)}`;
+    const replacers = [...own, ...copies].filter((item) => item.replaced.length > 0);
+    const replaced = [...new Set(replacers.flatMap((item) => item.replaced.map(({ name }) => name)))];
+    const nodes = [...new Set(replacers.map((item) => item.node))];
+    const instead =
+      replaced.length === 0
+        ? ''
+        : `, in place of ${formatList(replaced)}${nodes.length < holders.length ? ` on ${formatList(nodes)}` : ''}`;
+    const isDeposed = kind === 'propose' && this.#words.isLed && this.#told.newestTerm > term;
+    if (isDeposed) this.#say(owner, `still believes that it leads ${this.#words.named(term)}`);
     const [names, where, isAlone] = [nameValues(values), formatList(holders.sort()), holders.length === 1];
     if (this.#words.promised && kind === 'store')
       this.#say(where, `accept${isAlone ? 's' : ''} ${names} in ${this.#words.named(term)}${instead}`);
@@ -254,9 +265,9 @@ class StepWriter {
     const { node } = first;
     const all = [first, ...this.#take('commit', (item) => item.node === node)].flatMap((item) => item.values);
     const clashes = ({ index, term }: Value): boolean =>
-      (this.#commits.get(index)?.value.term ?? term) !== term;
+      (this.#told.commits.get(index)?.value.term ?? term) !== term;
     // That a node learns what is already committed is routine.
-    const values = all.filter((value) => clashes(value) || !this.#commits.has(value.index));
+    const values = all.filter((value) => clashes(value) || !this.#told.commits.has(value.index));
     const acknowledged = this.#take('acknowledge', (item) => item.node === node).flatMap(
       (item) => item.values,
     );
@@ -274,13 +285,13 @@ class StepWriter {
       node,
       `${action}${isOne ? ` ${nameAt(start.index)}` : ''}${acknowledged.length === 0 ? '' : `, and acknowledges ${answered}`}`,
     );
-    const rival = this.#commits.get(values.find(clashes)?.index ?? 0);
+    const rival = this.#told.commits.get(values.find(clashes)?.index ?? 0);
     if (rival !== undefined)
       this.#say(
         `But ${rival.value.name}`,
         `is already ${committed} ${isOne ? 'there' : nameAt(rival.value.index)} on ${rival.node}`,
       );
     for (const value of values)
-      if (!this.#commits.has(value.index)) this.#commits.set(value.index, { value, node });
+      if (!this.#told.commits.has(value.index)) this.#told.commits.set(value.index, { value, node });
   }
 }

@@ -158,7 +158,7 @@ function judgeValues(
   const position = `${words.promised ? 'for' : 'as'} ${words.entry} ${index}`;
   const kept = listCommits(standard).find(({ value }) => value.index === index)?.value;
   const fixed = kept
-    ? `Only ${kept.name} is ${words.committed} ${position}.`
+    ? `In the end, only ${kept.name} is ${words.committed} ${position}.`
     : `Nothing is ${words.committed} ${position} yet.`;
   // In Raft, the entry that a later leader commits is the one that remains.
   const [{ value: older }, { value: newer, by }] =
@@ -219,7 +219,7 @@ function judgeStall({ changed, nodes }: HarmfulRun, words: ProtocolVocabulary): 
     kind: 'no-progress',
     harm: nameHarm('no-progress', words),
     outcomes: [
-      `${who} up and connected, but no new write is ${words.committed}, even when the timers run.`,
+      `${who} up and connected, but no new write is ${words.committed}, even after further timeouts and retries.`,
       `The next write is ${words.committed}.`,
     ],
   };

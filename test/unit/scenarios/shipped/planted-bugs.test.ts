@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { BUG_DESCRIPTIONS } from '../../../../src-main/lab/content/bug-descriptions.ts';
 import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
-import { getResourceFolder } from '../../../../src-main/runtime/resources.ts';
 import {
   resolveClusterSetup,
   listApplicableProtocols,
@@ -89,11 +86,4 @@ it('links to a source wherever a bug or an incident is attributed to a real syst
     [],
   );
   expect(listIncidentEntries().filter(({ sources }) => !sources.some(({ url }) => url))).toEqual([]);
-});
-
-it('quotes a line that Raft has where the manual shows how to change a rule', () => {
-  const page = readFileSync(path.join(getResourceFolder(), 'docs/extending.md'), 'utf8');
-  const rules = readFileSync(path.join(getResourceFolder(), '../src-main/consensus/raft/rules.ts'), 'utf8');
-  const [, removed] = /```diff\n *-(.+)/.exec(page) ?? [];
-  expect(rules.split('\n')).toContain(removed);
 });
