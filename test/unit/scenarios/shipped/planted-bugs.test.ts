@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { BUG_DESCRIPTIONS } from '../../../../src-main/lab/content/bug-descriptions.ts';
 import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import { getResourceFolder } from '../../../../src-main/runtime/resources.ts';
 import {
   resolveClusterSetup,
   listApplicableProtocols,
