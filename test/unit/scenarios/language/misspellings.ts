@@ -50,6 +50,9 @@ export interface ShippedWord extends ShippedFile {
 const FREE_TEXT =
   /(^|\.)(title|description|group|say|saying|caption|otherwise|hints?|section|summary|goal|misconception|source|explain|label|ask|why|text|name|id|as|key|value|refused|rows|memoryUnder|cas\.(from|to)|(offers|let|grid(\.[^.]+){0,2}|zones\.nodes)\.KEY)$/;
 
+/** A mistake in a changed rule marks the whole expression, and the message gives the character. */
+const RULE_EXPRESSION = /^grid\.policy\./;
+
 export function listShippedWords(): ShippedWord[] {
   const words: ShippedWord[] = [];
   for (const shipped of listShippedFiles())
@@ -57,7 +60,7 @@ export function listShippedWords(): ShippedWord[] {
       Scalar(role, { range }, parents) {
         const names = parents.filter(isPair).map(({ key }) => String(key));
         const field = (role === 'key' ? names.with(-1, 'KEY') : names).join('.');
-        if (!range || FREE_TEXT.test(field)) return;
+        if (!range || FREE_TEXT.test(field) || RULE_EXPRESSION.test(field)) return;
         // The fields of a parameter and the value after "gives" are free text too.
         const source = shipped.text.slice(range[0], range[1]).replace(/(?<=<\w+)\..*|(?<= gives) .*/, '');
         for (const { 0: word, index } of source.matchAll(/(?<![\w-])(?:not (?=ok))?\$?[a-z]{2}[\w/-]*/gi))

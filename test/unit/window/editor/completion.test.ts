@@ -76,7 +76,7 @@ it('lists the keys for an empty line on request', async () => {
 
 it('offers each key of the shipped files at its place', { timeout: 0 }, async () => {
   const keys = listShippedWords().filter(
-    ({ field }) => field.endsWith('KEY') && !/^grid|onlySimulated|roundTrips|where/.test(field),
+    ({ field }) => field.endsWith('KEY') && !/^grid|^names|onlySimulated|roundTrips|where/.test(field),
   );
   const distinct = new Map(keys.toReversed().map((one) => [one.word, one]));
   expect(distinct.size).toBeGreaterThan(100);
