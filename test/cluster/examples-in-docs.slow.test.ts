@@ -15,7 +15,11 @@ const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['--schedules 10000', '--schedules 200'],
 ];
 /** Commands that are meant to find a violation or miss an expectation, and exit with code 1. */
-const FINDS: readonly string[] = ['simulate --bug commit-old-term --schedules 10000', 'blockingDisk=false'];
+const FINDS: readonly string[] = [
+  'simulate --bug commit-old-term --schedules 10000',
+  'blockingDisk=false',
+  'voter.lastIndex"',
+];
 /** Matches usage lines, which contain upper-case placeholders. */
 const FORM = /\b(?:FILE|TRACE|OUT)\b/;
 
