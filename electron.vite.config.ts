@@ -216,6 +216,7 @@ export default defineConfig({
           'commander',
           'csv-parse',
           'fontkit',
+          'jsep',
           'msgpackr',
           'pdfkit',
           'pino',
