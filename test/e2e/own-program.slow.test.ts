@@ -66,7 +66,7 @@ async function testStages({ page, home }: LabWindow, file: string): Promise<void
   await expect
     .poll(() => page.locator('.button-primary:visible').allInnerTexts())
     .toEqual(['Show the messages']);
-  await expectControls(page, 17 + (await page.getByRole('tab').count()));
+  await expectControls(page, 18 + (await page.getByRole('tab').count()));
   await expectAccessible(page);
   await press('Show the messages');
   await page.getByTestId('selected-finding').getByText(/vote/).first().waitFor(WAIT);
