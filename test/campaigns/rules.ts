@@ -36,7 +36,9 @@ for (const set of process.argv.length > 2 ? process.argv.slice(2) : ['tuning', '
     const isShort =
       harm?.steps.length > 0 && harm.format === 'scenario' && harm.messages <= WATCHABLE_MESSAGES;
     const isRepeated = isShort && repeatsOnProcesses(harm);
-    const isWrong = variant.isSafe !== (harm === null) || isShort !== isRepeated;
+    // A held-out variant that survives is a measurement, whereas a false accusation is always wrong.
+    const isMisjudged = variant.isSafe ? harm !== null : harm === null && set !== 'held-out';
+    const isWrong = isMisjudged || isShort !== isRepeated;
     if (isWrong) process.exitCode = 1;
     const found = harm
       ? `${harm.kind} in ${harm.messages} messages${isRepeated ? ', also on processes' : ''}`
