@@ -142,8 +142,7 @@ class DecisionReader {
   #readSend(event: EventOf<'send'>, facts: NodeFacts): void {
     const { source, atNs, to: from, term, type, body } = event;
     this.#sent.set(formatEventId(event), { body, log: facts.log });
-    if (type !== 'Promise' && !(type === 'RequestVoteReply' && 'granted' in body && body.granted === true))
-      return;
+    if (!isGrantedVote(type, body)) return;
     const candidate = this.#factsOf(from).attempt.log;
     const vote = {
       kind: 'vote',
@@ -162,9 +161,8 @@ class DecisionReader {
     facts.delivery = { id: formatEventId(event), from, type, term, body };
     const { attempt } = facts;
     if (term !== attempt.term) return;
-    const isVote =
-      type === 'Promise' || (type === 'RequestVoteReply' && 'granted' in body && body.granted === true);
-    if (isVote && !attempt.voters.some(({ node }) => node === from)) attempt.voters.push({ node: from, log });
+    if (isGrantedVote(type, body) && !attempt.voters.some(({ node }) => node === from))
+      attempt.voters.push({ node: from, log });
     for (const [, last] of body.slots ?? []) attempt.confirmed.set(from, last);
   }
 
@@ -266,4 +264,8 @@ class DecisionReader {
     else if (event.kind === 'node-started' && event.incarnation > 1)
       this.#add(event.source, atNs, { kind: 'restart' });
   }
+}
+
+function isGrantedVote(type: string, body: object): boolean {
+  return type === 'Promise' || (type === 'RequestVoteReply' && 'granted' in body && body.granted === true);
 }

@@ -12,8 +12,8 @@ type Item =
   | Decision
   | (Pick<Decision, 'owner' | 'node' | 'term' | 'atNs'> & Difference & { readonly kind: 'difference' });
 
-/** What the earlier sentences have told. */
-interface Told {
+/** The facts that earlier steps have stated. */
+interface StatedFacts {
   /** The value that was first committed at each index, and the node that committed it. */
   readonly commits: Map<LogIndex, { readonly value: Value; readonly node: NodeId }>;
   /** The highest term that has a leader. */
@@ -29,7 +29,7 @@ export interface Story {
 
 /** A longer story keeps its marked step and its end. */
 const STEPS_MAX = 9;
-/** The decisions that one sentence tells together with a decision of each kind. */
+/** The decisions that share one sentence with a decision of each kind. */
 const SAME_EFFECT: Partial<Record<Item['kind'], readonly Item['kind'][]>> = {
   propose: ['propose', 'store'],
   store: ['store'],
@@ -46,10 +46,10 @@ export function describeSteps(
   const items: Item[] = [...decisions];
   if (difference !== undefined) {
     const { owner, node, term, atNs } = difference.decision;
-    // The sentences about the difference already tell a vote or a rejection.
+    // The sentences about the difference already describe a vote or a rejection.
     const replaced = decisions[difference.at];
-    const isTold = replaced?.node === node && (replaced.kind === 'vote' || replaced.kind === 'reject');
-    items.splice(difference.at, isTold ? 1 : 0, {
+    const isDescribed = replaced?.node === node && (replaced.kind === 'vote' || replaced.kind === 'reject');
+    items.splice(difference.at, isDescribed ? 1 : 0, {
       ...difference,
       kind: 'difference',
       owner,
@@ -58,16 +58,16 @@ export function describeSteps(
       atNs,
     });
   }
-  const told: Told = { commits: new Map(), newestTerm: 0 };
+  const stated: StatedFacts = { commits: new Map(), newestTerm: 0 };
   const steps = groupByOwner(items.filter((item) => isNeeded(item, items, stableNs))).flatMap(
-    (group) => new StepWriter(group, words, told).write() ?? [],
+    (group) => new StepWriter(group, words, stated).write() ?? [],
   );
   const isKept = (step: HarmStep, at: number): boolean =>
     step.difference !== undefined || at > steps.length - STEPS_MAX;
   return steps.length <= STEPS_MAX ? steps : steps.filter(isKept);
 }
 
-/** An election that succeeds is told by its result. What fails matters only where progress is due. */
+/** A successful election is described only by its result. Failed attempts matter only while progress is due. */
 function isNeeded(item: Item, all: readonly Item[], stableNs: Nanoseconds): boolean {
   if (item.kind !== 'campaign' && item.kind !== 'vote' && item.kind !== 'reject') return true;
   if (item.atNs < stableNs) return false;
@@ -96,7 +96,7 @@ function groupByOwner(items: readonly Item[]): Item[][] {
 }
 
 function continuesStep(group: readonly Item[], item: Item): boolean {
-  // A crash or a restart is told with the step that follows it.
+  // A crash or a restart belongs to the step that follows it.
   const isAside = ({ kind }: Item): boolean => kind === 'down' || kind === 'restart';
   const last = group.at(-1);
   if (last === undefined || isAside(last)) return true;
@@ -116,23 +116,23 @@ function nameValues(values: readonly Value[]): string {
 
 class StepWriter {
   readonly #all: readonly Item[];
-  /** The items that no sentence has told yet. */
+  /** The items that no sentence describes yet. */
   readonly #items: Item[];
   readonly #words: ProtocolVocabulary;
-  readonly #told: Told;
+  readonly #stated: StatedFacts;
   readonly #sentences: string[] = [];
   #subject: string | undefined;
 
-  constructor(items: readonly Item[], words: ProtocolVocabulary, told: Told) {
+  constructor(items: readonly Item[], words: ProtocolVocabulary, stated: StatedFacts) {
     this.#all = items;
     this.#items = [...items];
     this.#words = words;
-    this.#told = told;
+    this.#stated = stated;
   }
 
   /** Returns undefined if nothing happens that the story needs. */
   write(): HarmStep | undefined {
-    for (let item = this.#items.shift(); item !== undefined; item = this.#items.shift()) this.#tell(item);
+    for (let item = this.#items.shift(); item !== undefined; item = this.#items.shift()) this.#describe(item);
     const last = this.#all.at(-1);
     if (last === undefined || this.#sentences.length === 0) return undefined;
     const difference = this.#all.find((item) => item.kind === 'difference')?.verdicts;
@@ -152,21 +152,17 @@ class StepWriter {
     this.#subject = subject;
   }
 
-  /** Removes and returns the matching items before the marked one, so that one sentence can tell them all. */
+  /** Removes and returns the matching items, so that one sentence can describe them all. */
   #take<Kind extends Decision['kind']>(
     kind: Kind,
     matches: (item: DecisionOf<Kind>) => boolean,
   ): DecisionOf<Kind>[] {
-    const end = this.#items.findIndex((item) => item.kind === 'difference');
-    const taken = this.#items
-      .slice(0, end < 0 ? undefined : end)
-      .filter((item): item is DecisionOf<Kind> => item.kind === kind)
-      .filter(matches);
+    const taken = this.#items.filter((item): item is DecisionOf<Kind> => item.kind === kind).filter(matches);
     for (const item of taken) this.#items.splice(this.#items.indexOf(item), 1);
     return taken;
   }
 
-  #tell(item: Item): void {
+  #describe(item: Item): void {
     const { node, owner, term } = item;
     const { promised, named } = this.#words;
     switch (item.kind) {
@@ -177,14 +173,14 @@ class StepWriter {
       case 'campaign':
         return this.#say(node, promised ? `prepares ${named(term)}` : `starts an election in ${named(term)}`);
       case 'vote':
-        return this.#tellVote(item);
+        return this.#describeVote(item);
       case 'win':
-        return this.#tellWin(item);
+        return this.#describeWin(item);
       case 'propose':
       case 'store':
-        return this.#tellValues(item);
+        return this.#describeValues(item);
       case 'commit':
-        return this.#tellCommit(item);
+        return this.#describeCommit(item);
       case 'reject':
         this.#take('reject', (other) => other.node === node);
         return this.#say(node, `rejects the ${promised ? 'Accept' : 'entries'} of ${owner}: ${item.reason}`);
@@ -199,7 +195,7 @@ class StepWriter {
     }
   }
 
-  #tellVote({ node, owner, isGranted, reason, comparesLogs, log, candidate }: DecisionOf<'vote'>): void {
+  #describeVote({ node, owner, isGranted, reason, comparesLogs, log, candidate }: DecisionOf<'vote'>): void {
     const why = comparesLogs
       ? `the log of ${node} ${describeLogEnd(log)}, and that of ${owner} ${describeLogEnd(candidate)}`
       : reason;
@@ -209,9 +205,9 @@ class StepWriter {
     );
   }
 
-  #tellWin({ node, term, voters }: DecisionOf<'win'>): void {
+  #describeWin({ node, term, voters }: DecisionOf<'win'>): void {
     const { named, isLed, vote, votes } = this.#words;
-    this.#told.newestTerm = Math.max(this.#told.newestTerm, term);
+    this.#stated.newestTerm = Math.max(this.#stated.newestTerm, term);
     const others = voters.slice(1).map((voter) => voter.node);
     const support =
       others.length === 0
@@ -224,11 +220,11 @@ class StepWriter {
     else if (!isCounted) this.#say(node, `prepares ${named(term)} and gets ${support}`);
   }
 
-  #tellValues(first: DecisionOf<'propose' | 'store'>): void {
+  #describeValues(first: DecisionOf<'propose' | 'store'>): void {
     const { kind, node, owner, term } = first;
     const own = [first, ...this.#take(kind, (item) => item.node === node && item.term === term)];
     const values = own.flatMap((item) => item.values);
-    // The other nodes that store exactly these values are told in the same sentence.
+    // The same sentence names the other nodes that store exactly these values.
     const listStored = (other: NodeId): string =>
       this.#items
         .flatMap((item) =>
@@ -247,7 +243,7 @@ class StepWriter {
       replaced.length === 0
         ? ''
         : `, in place of ${formatList(replaced)}${nodes.length < holders.length ? ` on ${formatList(nodes)}` : ''}`;
-    const isDeposed = kind === 'propose' && this.#words.isLed && this.#told.newestTerm > term;
+    const isDeposed = kind === 'propose' && this.#words.isLed && this.#stated.newestTerm > term;
     if (isDeposed) this.#say(owner, `still believes that it leads ${this.#words.named(term)}`);
     const [names, where, isAlone] = [nameValues(values), formatList(holders.sort()), holders.length === 1];
     if (this.#words.promised && kind === 'store')
@@ -261,13 +257,13 @@ class StepWriter {
     else this.#say(owner, `stores ${names} ${isAlone ? 'in its own log' : `on ${where}`}${instead}`);
   }
 
-  #tellCommit(first: DecisionOf<'commit'>): void {
+  #describeCommit(first: DecisionOf<'commit'>): void {
     const { node } = first;
     const all = [first, ...this.#take('commit', (item) => item.node === node)].flatMap((item) => item.values);
     const clashes = ({ index, term }: Value): boolean =>
-      (this.#told.commits.get(index)?.value.term ?? term) !== term;
+      (this.#stated.commits.get(index)?.value.term ?? term) !== term;
     // That a node learns what is already committed is routine.
-    const values = all.filter((value) => clashes(value) || !this.#told.commits.has(value.index));
+    const values = all.filter((value) => clashes(value) || !this.#stated.commits.has(value.index));
     const acknowledged = this.#take('acknowledge', (item) => item.node === node).flatMap(
       (item) => item.values,
     );
@@ -285,13 +281,13 @@ class StepWriter {
       node,
       `${action}${isOne ? ` ${nameAt(start.index)}` : ''}${acknowledged.length === 0 ? '' : `, and acknowledges ${answered}`}`,
     );
-    const rival = this.#told.commits.get(values.find(clashes)?.index ?? 0);
+    const rival = this.#stated.commits.get(values.find(clashes)?.index ?? 0);
     if (rival !== undefined)
       this.#say(
         `But ${rival.value.name}`,
         `is already ${committed} ${isOne ? 'there' : nameAt(rival.value.index)} on ${rival.node}`,
       );
     for (const value of values)
-      if (!this.#told.commits.has(value.index)) this.#told.commits.set(value.index, { value, node });
+      if (!this.#stated.commits.has(value.index)) this.#stated.commits.set(value.index, { value, node });
   }
 }

@@ -56,7 +56,15 @@ export async function confirmDraft(
   draft: ScenarioDraft,
   forMs?: number,
 ): Promise<Counterexample | undefined> {
-  const changed = await playDraft(draft, forMs);
+  return confirmPlayedDraft(draft, await playDraft(draft, forMs), forMs);
+}
+
+/** Like {@link confirmDraft}, for a draft that has already run with the changed rules. */
+export async function confirmPlayedDraft(
+  draft: ScenarioDraft,
+  changed: PlayedRun,
+  forMs?: number,
+): Promise<Counterexample | undefined> {
   const kind = findHarm(changed);
   if (kind === undefined) return undefined;
   const standard = await playDraft(withStandardRules(draft), forMs);

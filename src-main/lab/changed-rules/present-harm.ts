@@ -13,7 +13,7 @@ import {
 } from './counterexample.ts';
 import { SCENARIO_HEAD } from './play-scenario.ts';
 
-const LINE_WIDTH = 120;
+const LINE_WIDTH = 240;
 /** Breaks a comment into lines that fit beside the indentation of a step. */
 const COMMENT_LINE = /\S.{0,105}(?=\s|$)/g;
 
@@ -90,5 +90,5 @@ function writeScenario(
     ].join('\n');
     step.spaceBefore = true;
   }
-  return document.toString({ lineWidth: 2 * LINE_WIDTH });
+  return document.toString({ lineWidth: LINE_WIDTH });
 }

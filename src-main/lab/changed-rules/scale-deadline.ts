@@ -2,7 +2,7 @@
 import { listElectionTimeouts } from '../../explain/changed-rules/describe-timeouts.ts';
 import { findHarm, type PlayedRun } from './counterexample.ts';
 
-/** A rule that still needs more timeouts than this to make progress does not merely have bad luck. */
+/** Progress is due within this number of timeouts. Chance alone is very unlikely to cause a longer stall. */
 export const DEADLINE_TIMEOUTS = 100;
 
 /**

@@ -1,17 +1,14 @@
 /** Tests a changed timeout in clusters whose network only delays messages. Such a harm has no short run. */
 import { getProtocol } from '../../consensus/protocols.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
-import {
-  findHarm,
-  withStandardRules,
-  countMessages,
-  type Counterexample,
-  type PlayedRun,
-  type ReportRun,
-  type RuleSearchRequest,
-  type ScenarioDraft,
+import type {
+  Counterexample,
+  PlayedRun,
+  ReportRun,
+  RuleSearchRequest,
+  ScenarioDraft,
 } from './counterexample.ts';
-import { confirmDraft, playDraft } from './play-scenario.ts';
+import { confirmDraft, confirmPlayedDraft, playDraft } from './play-scenario.ts';
 import { DEADLINE_TIMEOUTS, playWithScaledDeadline } from './scale-deadline.ts';
 
 /** Without a delay, the first candidate would win before a rival with the same timeout could start. */
@@ -96,10 +93,5 @@ async function testFailover(
     };
     return { ...(await playDraft(scaled)), draft: scaled };
   });
-  const kind = findHarm(changed);
-  if (kind === undefined) return undefined;
-  const standard = await playDraft(withStandardRules(draft));
-  return findHarm(standard)
-    ? undefined
-    : { kind, input: { draft }, changed, standard, messages: countMessages(changed) };
+  return confirmPlayedDraft(draft, changed);
 }

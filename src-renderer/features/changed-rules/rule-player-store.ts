@@ -16,7 +16,7 @@ import { useRuleSearchStore } from './rule-search-store.ts';
 
 export const RUN_LABELS = ['With your rule', 'With the standard rule'] as const;
 
-/** Has one note for each numbered step. The last note stands beside the tables of both runs. */
+/** Has one note for each numbered step. The last note is shown beside the tables of both runs. */
 function createTour(harm: Harm, run: HarmRun, runId: RunId): Tour {
   const still = {
     chapter: '',
