@@ -28,13 +28,11 @@ function applyTimeoutRule(timers: RunTimers, options: object, nodes: readonly No
   const { timeout } = compileRules(readChangedRules(options));
   if (timeout === undefined) return timers;
   const [minMs, maxMs] = [timers.minNs / 1e6, timers.maxNs / 1e6];
-  const timesNs = nodes
-    .flatMap((id) =>
-      RANDOM_SAMPLES.map(
-        (random) => timeout([minMs, maxMs, random, 0, Number(id.slice(1)), nodes.length]) * 1e6,
-      ),
-    )
-    .filter((ns) => Number.isFinite(ns) && ns > 0);
+  const timesNs = nodes.flatMap((id) =>
+    RANDOM_SAMPLES.map(
+      (random) => timeout([minMs, maxMs, random, 0, Number(id.slice(1)), nodes.length]) * 1e6,
+    ),
+  );
   return timesNs.length === 0
     ? timers
     : { ...timers, minNs: Math.min(...timesNs), maxNs: Math.max(...timesNs) };
