@@ -100,6 +100,7 @@ export { loadRunActions } from '../trace/model/actions/run-actions.ts';
 export { describeForkedRange } from '../trace/wording/describe-forked-range.ts';
 export { describeCommand } from '../trace/wording/describe-command.ts';
 export type { FileProblem } from '../text/file-problem.ts';
+export { parseVerbatimJson } from '../text/exact-json.ts';
 export { isRecord } from '../text/records.ts';
 export { readDeclaredFormat, readIntendedFormat } from '../text/file-formats.ts';
 export { replaceUnprintable } from '../text/replace-unprintable.ts';

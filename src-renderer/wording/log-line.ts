@@ -1,7 +1,8 @@
+import { parseVerbatimJson } from '../../src-main/api/index.ts';
+
 /** The names under which zap, hclog and similar loggers write the time, the level and the message. */
 const LEADING_FIELDS = ['ts', 'time', '@timestamp', 'level', '@level'];
 const MESSAGE_FIELDS = ['msg', 'message', '@message'];
-const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|(-?\d[\d.eE+-]*)/g;
 
 interface ReadableLogLine {
   /** The time, the level and the message. */
@@ -29,11 +30,7 @@ export function toReadableLogLine(line: string): ReadableLogLine {
 
 function parseRecord(json: string): Record<string, unknown> {
   try {
-    // Numbers are read as text, because a 64-bit ID would be rounded.
-    const quoted = json.replace(STRING_OR_NUMBER, (token, number?: string) =>
-      number ? `"${number}"` : token,
-    );
-    return JSON.parse(quoted) as Record<string, unknown>;
+    return parseVerbatimJson(json) as Record<string, unknown>;
   } catch {
     return {};
   }

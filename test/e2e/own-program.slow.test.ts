@@ -27,7 +27,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   send(src, { type: 'init_ok', in_reply_to: body.msg_id });
   if (dest !== 'n1') continue;
   console.error('hay\n'.repeat(2000) + '<b>needle</b>\x1b');
-  send('n0', { type: 'gossip', rumour: '<i>x</i>' });
+  send('n0', { type: 'gossip', rumour: '<i>x</i>', at: JSON.rawJSON('9007199254740993') });
   console.log('debug');
 }`;
 
@@ -119,7 +119,9 @@ inWindow('desktop', 'my program', (open) => {
     await filter.fill('type:gossip');
     await page.getByRole('radio', { name: 'Messages' }).click();
     await page.getByRole('gridcell', { name: 'n1 → n0', exact: true }).click(WAIT);
-    await expect.poll(() => line.innerText(), WAIT).toContain('\n    "rumour": "<i>x</i>"');
+    await expect
+      .poll(() => line.innerText(), WAIT)
+      .toContain('\n    "rumour": "<i>x</i>",\n    "at": 9007199254740993');
 
     await page.keyboard.press('Alt+P');
     await page.getByRole('button', { name: 'Run once…' }).click(WAIT);

@@ -1,5 +1,5 @@
 /** Prepares the text that a user's program wrote for display. The text is untrusted. */
-import { replaceUnprintable } from '../../api/index.ts';
+import { parseVerbatimJson, replaceUnprintable } from '../../api/index.ts';
 import { readStringField } from './message-fields.ts';
 
 export const APPROXIMATE_ORDER =
@@ -23,9 +23,8 @@ export function formatProgramLine(line: string): { exact: string; indented: stri
   const text = line.slice(0, LINE_LENGTH_MAX);
   const exact = replaceUnprintable(text);
   try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null)
-      return { exact, indented: replaceUnprintable(JSON.stringify(value, null, 2)) };
+    if (/^\s*[{[]/.test(text))
+      return { exact, indented: replaceUnprintable(JSON.stringify(parseVerbatimJson(text), null, 2)) };
   } catch {
     // The line is not JSON, or it was cut.
   }

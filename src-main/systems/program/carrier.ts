@@ -4,7 +4,6 @@ import type { IncomingClientRequest } from '../../node/host/ports.ts';
 import type { UserProgram } from '../../node/node-messages.ts';
 import type { ChildExit } from '../../processes/child.ts';
 import { watchGroupSizes } from '../../processes/group-size.ts';
-import { isRecord } from '../../text/records.ts';
 import type {
   CarriedCluster,
   Carrier,
@@ -19,7 +18,8 @@ import { PLAIN_READER, type MessageReader } from './message-reader.ts';
 import { looksForRaft } from './program-coverage.ts';
 import { ProgramMember, type ErrorOutputBudget } from './program-member.ts';
 import { ERROR_CODES } from '../../trace/model/program-errors.ts';
-import { formatLine, type MessageBody, type ProgramMessage } from './protocol.ts';
+import { isJsonObject } from './program-values.ts';
+import { formatLine, parseServiceRequest, type MessageBody, type ProgramMessage } from './protocol.ts';
 import { RaftReader } from './raft/raft-reader.ts';
 import { createError, KeyValueService, SERVICE_NAMES } from './services.ts';
 
@@ -122,14 +122,15 @@ class ProgramCarrier implements Carrier {
         `sent a message whose "dest" is no node, client or service`,
         line,
       );
-    if (!isRecord(body))
+    if (!isJsonObject(body))
       return sender.recordMistake('not-a-message', `sent ${dest} a "body" that is not an object`, line);
     if (isClientName(dest)) {
       const mistake = this.#clients.reply(sender.id, dest, body);
       if (mistake !== undefined) sender.recordMistake('wrong-reply', mistake, line);
     } else if (!sender.isClogged) {
       try {
-        const reply = { ...this.#serve(sender.id, dest, body), in_reply_to: body['msg_id'] };
+        const request = parseServiceRequest(line.toString());
+        const reply = { ...this.#serve(sender.id, dest, request), in_reply_to: request['msg_id'] };
         this.#wire.write(sender.id, formatLine({ src: dest, dest: src, body: reply }));
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;

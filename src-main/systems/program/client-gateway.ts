@@ -7,6 +7,7 @@ import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
 import { ERROR_CODES } from '../../trace/model/program-errors.ts';
 import { toClientReply, type Answer } from '../wire/client-answer.ts';
 import type { Wire } from '../wire/external-system.ts';
+import { formatValue, isJsonNumber } from './program-values.ts';
 import { formatLine, type MessageBody } from './protocol.ts';
 
 interface PendingRequest {
@@ -69,7 +70,7 @@ export class ClientGateway {
   /** Handles a reply from any member. Returns what is wrong with it, as a predicate whose subject is that member. */
   reply(by: NodeId, client: string, body: MessageBody): string | undefined {
     const { in_reply_to: id, type, code } = body;
-    if (typeof id !== 'number') return `answered ${client} without a number in "in_reply_to"`;
+    if (!isJsonNumber(id)) return `answered ${client} without a number in "in_reply_to"`;
     const pending = this.#pending.get(id);
     // Maelstrom also ignores a reply that no client is waiting for.
     if (pending?.client !== client) return undefined;
@@ -101,11 +102,11 @@ export class ClientGateway {
 
   #toAnswer(asked: string, { type, value, code, text }: MessageBody): Answer {
     if (type !== 'error') return { outcome: 'ok', value: asked === 'read' ? this.#toText(value) : null };
-    if (this.#workload === 'any-reply' && typeof code === 'number') return { outcome: 'ok', value: null };
+    if (this.#workload === 'any-reply' && isJsonNumber(code)) return { outcome: 'ok', value: null };
     if (asked === 'read' && code === ERROR_CODES.keyDoesNotExist) return { outcome: 'ok', value: null };
     if (asked === 'cas' && (code === ERROR_CODES.keyDoesNotExist || code === ERROR_CODES.preconditionFailed))
       return { outcome: 'fail', reason: CAS_MISMATCH_ERROR };
-    const reason = `error ${typeof code === 'number' ? code : 'without a code'}${typeof text === 'string' ? `: ${text.slice(0, ERROR_TEXT_LENGTH_MAX)}` : ''}`;
+    const reason = `error ${isJsonNumber(code) ? formatValue(code) : 'without a code'}${typeof text === 'string' ? `: ${text.slice(0, ERROR_TEXT_LENGTH_MAX)}` : ''}`;
     return { outcome: asked === 'read' || DEFINITE_ERRORS.has(code) ? 'refused' : 'uncertain', reason };
   }
 
@@ -120,10 +121,13 @@ export class ClientGateway {
     return number;
   }
 
-  /** A value that is not a number stays different from every value that was written. */
+  /** A value that no client has sent stays different from every value that was written. */
   #toText(value: unknown): string | null {
     if (value === undefined || value === null) return null;
-    if (typeof value === 'number') return this.#texts[value - FIRST_TEXT_NUMBER] ?? String(value);
-    return typeof value === 'object' ? '(an object)' : JSON.stringify(value).slice(0, ERROR_TEXT_LENGTH_MAX);
+    const written = typeof value === 'number' ? this.#texts[value - FIRST_TEXT_NUMBER] : undefined;
+    if (written !== undefined) return written;
+    const text = typeof value === 'object' && !isJsonNumber(value) ? '(an object)' : formatValue(value);
+    const sent = this.#numbers.get(text);
+    return sent === undefined ? text : `${text} (instead of ${sent}, which the lab sent for it)`;
   }
 }

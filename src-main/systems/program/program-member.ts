@@ -177,6 +177,8 @@ export class ProgramMember {
     const text = line.toString();
     if (text.trim() === '') return;
     const message = parseLine(text);
+    if (message === 'too-deep')
+      return this.recordMistake('not-a-message', 'wrote a message that is nested too deeply', line);
     if (typeof message === 'string') return this.recordMistake(message, LINE_MISTAKES[message], line);
     const { dest, body } = message;
     if (this.isReady || dest !== INIT_CLIENT) return this.#handle(message, line);

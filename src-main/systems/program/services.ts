@@ -1,5 +1,5 @@
 /** The services that Maelstrom offers to programs. The lab implements only `lin-kv`. */
-import { isDeepStrictEqual } from 'node:util';
+import { toComparableJson } from '../../text/exact-json.ts';
 import { ERROR_CODES } from '../../trace/model/program-errors.ts';
 import type { MessageBody } from './protocol.ts';
 
@@ -16,12 +16,12 @@ export class KeyValueService {
   serve({ type, key: given, value, from, to, create_if_not_exists: creates }: MessageBody): MessageBody {
     if (type !== 'read' && type !== 'write' && type !== 'cas')
       return createError(ERROR_CODES.notSupported, 'lin-kv supports read, write and cas');
-    const key = JSON.stringify(given ?? null);
+    const key = toComparableJson(given ?? null);
     const exists = this.#values.has(key);
     if (!exists && (type === 'read' || (type === 'cas' && creates !== true)))
       return createError(ERROR_CODES.keyDoesNotExist, 'the key does not exist');
     if (type === 'read') return { type: 'read_ok', value: this.#values.get(key) };
-    if (type === 'cas' && exists && !isDeepStrictEqual(this.#values.get(key), from))
+    if (type === 'cas' && exists && toComparableJson(this.#values.get(key)) !== toComparableJson(from))
       return createError(ERROR_CODES.preconditionFailed, 'the key has another value');
     this.#values.set(key, type === 'cas' ? to : value);
     return { type: `${type}_ok` };

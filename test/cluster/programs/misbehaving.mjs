@@ -32,6 +32,17 @@ const afterInit = {
     if (id === 'n2')
       for (let child = 1; child <= 2; child++) spawn(process.execPath, ['-e', script], options);
   },
+  'large-numbers': (id) => {
+    const [one, next] = ['9223372036854775806', '9223372036854775807'].map(JSON.rawJSON);
+    const requests = [
+      { type: 'write', key: one, value: [one, JSON.rawJSON('1.0')], msg_id: 1 },
+      { type: 'read', key: one, msg_id: next },
+      { type: 'read', key: next, msg_id: 3 },
+      { type: 'cas', key: one, from: [next, 1], to: 0, msg_id: 4 },
+      { type: 'cas', key: one, from: [one, 1], to: 0, msg_id: 5 },
+    ];
+    if (id === 'n1') for (const body of requests) print(`${format(id, 'lin-kv', body)}\n`);
+  },
   'tell-environment': () =>
     writeFileSync('environment.json', JSON.stringify({ ...process.env, cwd: process.cwd() })),
 };
@@ -49,6 +60,7 @@ createInterface(process.stdin).on('line', async (line) => {
   const { src, dest, body } = JSON.parse(line);
   const reply = (fields) =>
     format(dest, src, { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...fields });
+  if (src === 'lin-kv') console.error(line);
   if (!src.startsWith('c') || mistake === 'no-flush') return;
   if (mistake === 'no-newline') return print(reply());
   if (body.type === 'init') {
@@ -57,6 +69,8 @@ createInterface(process.stdin).on('line', async (line) => {
   } else if (mistake === 'exit-on-echo' && body.type === 'echo') process.exit(4);
   else if (mistake === 'exit-later' && dest === 'n2' && body.type === 'write') process.exit(3);
   else if (mistake === 'wrong-type') print(`${reply({ type: 'ok' })}\n`);
+  else if (mistake === 'large-numbers' && body.type === 'read')
+    print(`${reply({ value: JSON.rawJSON('18446744073709551615') })}\n`);
   // The final reads ask every node, but only the one that took the write has the value.
   else if (body.type === 'read' && mistake in floods && !values.has(body.key))
     print(`${reply({ type: 'error', code: 11 })}\n`);

@@ -132,6 +132,27 @@ describe('a program that misbehaves', () => {
   });
 });
 
+it('keeps the digits of large numbers in the lin-kv service, the trace and its exports', async () => {
+  const { result } = await run('large-numbers');
+  expect(result.findings.map(({ rule }) => rule)).toContain('linearizability');
+  const trace = folder.trace('large-numbers');
+  const query = "SELECT body ->> '$.text' FROM event WHERE kind = 'said' ORDER BY seq";
+  const { stdout } = await runCli('trace', 'query', trace, query, '--json');
+  expect(JSON.parse(stdout).rows.map(([line]) => line.split('"body":')[1].slice(0, -1))).toEqual([
+    '{"type":"write_ok","in_reply_to":1}',
+    '{"type":"read_ok","value":[9223372036854775806,1.0],"in_reply_to":9223372036854775807}',
+    '{"type":"error","code":20,"text":"the key does not exist","in_reply_to":3}',
+    '{"type":"error","code":22,"text":"the key has another value","in_reply_to":4}',
+    '{"type":"cas_ok","in_reply_to":5}',
+  ]);
+  expect((await runCli('trace', 'events', trace)).stdout).toContain('18446744073709551615');
+  for (const format of ['ndjson', 'jepsen']) {
+    const file = path.join(folder.path, `large-numbers.${format}`);
+    await runCli('trace', 'export', trace, '--format', format, '--out', file);
+    expect(readFileSync(file, 'utf8')).toContain('"18446744073709551615"');
+  }
+});
+
 it('reaches a node immediately after its start and its restart, but not while it is down', async () => {
   const get = (outcome) => `{ get: { key: x, node: n1, only: true, outcome: ${outcome} } }`;
   const steps = `${get('ok')}, { kill: n1 }, ${get('not ok')}, { restart: n1 }, ${get('ok')}`;

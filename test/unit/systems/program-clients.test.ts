@@ -3,6 +3,7 @@ import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { ClientGateway } from '../../../src-main/systems/program/client-gateway.ts';
 import { KeyValueCalls } from '../../../src-main/systems/program/key-value-calls.ts';
 import { KeyValueService } from '../../../src-main/systems/program/services.ts';
+import { parseExactJson } from '../../../src-main/text/exact-json.ts';
 
 function openGateway(workload = 'lin-kv') {
   const [written, answers] = [[], []];
@@ -58,6 +59,25 @@ describe('the clients of a program', () => {
       request: { body: { key: 1e9 } },
       answer: { value: 'old' },
     });
+  });
+
+  it.each([
+    ['9007199254740993', '9007199254740993'],
+    ['7.00000000000000000001', '7.00000000000000000001'],
+    ['7.0', '7'],
+    ['1e999', '1e999'],
+  ])('read %s as %s', (written, value) => {
+    const reply = { type: 'read_ok', value: parseExactJson(written) };
+    expect(openGateway().call(READ, reply).answer).toMatchObject({ outcome: 'ok', value });
+  });
+
+  it('do not take a wrong number for the text that is spelled like it', () => {
+    const { call } = openGateway();
+    call({ ...WRITE, value: '-1' }, { type: 'write_ok' });
+    expect(call(READ, { type: 'read_ok', value: 1e9 }).answer.value).toBe('-1');
+    expect(call(READ, { type: 'read_ok', value: -1 }).answer.value).toBe(
+      '-1 (instead of 1000000000, which the lab sent for it)',
+    );
   });
 
   it('ignore a second reply, and name a reply without in_reply_to', () => {

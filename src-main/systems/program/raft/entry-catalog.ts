@@ -1,14 +1,12 @@
-import { createHash } from 'node:crypto';
 import { BoundedRecentEntriesMap } from '../../../checks/model/recent-map.ts';
 import { encodeProgramEntry } from '../../../consensus/kv/command.ts';
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
-import { isRecord } from '../../../text/records.ts';
+import { isRawNumber } from '../../../text/exact-json.ts';
 import type { EntryContents } from '../../observer/observed-message.ts';
+import { formatValue, isJsonNumber, isJsonObject, shorten } from '../program-values.ts';
 import { listFields } from './message-recognizer.ts';
 
-const TEXT_LENGTH_MAX = 300;
 const DEPTH_MAX = 32;
-const DIGEST_LENGTH = 12;
 /** Some programs keep these flags in their entries. They change while the entry stays the same. */
 const PROGRESS_FLAG = /^(?:is_?)?(?:committed|applied)$/i;
 const OPERATION_FIELDS = new Map<unknown, readonly string[]>([
@@ -33,7 +31,7 @@ export class EntryCatalog {
 
 /** Formats a value as JSON with sorted keys. */
 function formatSorted(value: unknown, depth: number): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  if (typeof value !== 'object' || value === null || isRawNumber(value)) return JSON.stringify(value);
   if (depth === DEPTH_MAX) return '…';
   if (Array.isArray(value)) return `[${value.map((item) => formatSorted(item, depth + 1)).join()}]`;
   const fields = Object.entries(value)
@@ -42,23 +40,13 @@ function formatSorted(value: unknown, depth: number): string {
   return `{${fields.sort().join()}}`;
 }
 
-/** A long text ends in a digest, so that different texts stay different. */
-function shorten(text: string): string {
-  if (text.length <= TEXT_LENGTH_MAX) return text;
-  const digest = createHash('sha256').update(text).digest('hex').slice(0, DIGEST_LENGTH);
-  // The copy keeps the catalog from retaining the whole text through a slice of it.
-  return Buffer.from(`${text.slice(0, TEXT_LENGTH_MAX)}… ${digest}`).toString();
-}
-
 /** Returns a name such as `write 3 7` if the entry contains a client's request. */
 function nameOperation(entry: unknown): string | undefined {
-  if (!isRecord(entry)) return undefined;
+  if (!isJsonObject(entry)) return undefined;
   const holder = [entry, ...listFields(entry).map(([, value]) => value)]
-    .filter(isRecord)
+    .filter(isJsonObject)
     .find(({ type }) => OPERATION_FIELDS.has(type));
   if (holder === undefined) return undefined;
   const values = (OPERATION_FIELDS.get(holder['type']) ?? []).map((name) => holder[name]);
-  return values.every((value) => typeof value === 'number')
-    ? [holder['type'], ...values].join(' ')
-    : undefined;
+  return values.every(isJsonNumber) ? [holder['type'], ...values.map(formatValue)].join(' ') : undefined;
 }

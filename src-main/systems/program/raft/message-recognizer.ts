@@ -1,9 +1,10 @@
 /** Identifies Raft messages by their field names. */
 import type { Term } from '../../../consensus/replica.ts';
 import type { RaftFieldName, RaftNames, RaftTypeName } from '../../../node/node-messages.ts';
-import { isRecord } from '../../../text/records.ts';
+import { isRawNumber } from '../../../text/exact-json.ts';
+import { formatValue, isJsonObject } from '../program-values.ts';
 
-/** A `msg_id` or `in_reply_to`. */
+/** A `msg_id` or `in_reply_to`, as a number or as JSON. An empty string stays empty, because it means no id. */
 export type RequestKey = number | string;
 
 /** A Raft message with the program's own index numbering. */
@@ -86,7 +87,7 @@ export class MessageRecognizer {
 
   /** Returns undefined if the body has no term. */
   recognize(body: unknown): RecognizedMessage | undefined {
-    if (!isRecord(body)) return undefined;
+    if (!isJsonObject(body)) return undefined;
     const fields = listFields(body);
     const term = this.#find(fields, 'term', isTerm);
     if (term === undefined) return undefined;
@@ -154,7 +155,7 @@ export class MessageRecognizer {
 
   /** Returns the term that a log entry names. */
   readEntryTerm(entry: unknown): Term | undefined {
-    if (!isRecord(entry)) return undefined;
+    if (!isJsonObject(entry)) return undefined;
     const term = entry['term'];
     return isTerm(term) ? term : this.#find(listOwnFields(entry), 'term', isTerm);
   }
@@ -165,7 +166,7 @@ export class MessageRecognizer {
   }
 
   #findEntries(fields: Fields): readonly unknown[] {
-    const named = this.#find(fields, 'entries', (value) => typeof value === 'object');
+    const named = this.#find(fields, 'entries', (value) => typeof value === 'object' && !isRawNumber(value));
     if (named === undefined) return fields.map(([, value]) => value).find(Array.isArray) ?? [];
     return Array.isArray(named) ? named : named === null ? [] : [named];
   }
@@ -182,7 +183,7 @@ export class MessageRecognizer {
 /** Lists the fields of an object, followed by those of the objects directly inside it. */
 export function listFields(object: Readonly<Record<string, unknown>>): Fields {
   const own = listOwnFields(object);
-  return [...own, ...own.flatMap(([, value]) => (isRecord(value) ? listOwnFields(value) : []))];
+  return [...own, ...own.flatMap(([, value]) => (isJsonObject(value) ? listOwnFields(value) : []))];
 }
 
 function listOwnFields(object: Readonly<Record<string, unknown>>): Fields {
@@ -196,8 +197,9 @@ function normalize(name: string): string {
 }
 
 function readKey(value: unknown): RequestKey | undefined {
-  const isKey = typeof value === 'number' || (typeof value === 'string' && value.length <= NAME_LENGTH_MAX);
-  return isKey ? value : undefined;
+  if (typeof value === 'number' || value === '') return value;
+  const isKey = isRawNumber(value) || (typeof value === 'string' && value.length <= NAME_LENGTH_MAX);
+  return isKey ? formatValue(value) : undefined;
 }
 
 function isIndex(value: unknown): value is number {

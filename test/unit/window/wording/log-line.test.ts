@@ -9,6 +9,12 @@ it('shows the message of a JSON line first, and keeps IDs exact', () => {
   });
 });
 
+it('keeps the digits of a nested number', () => {
+  expect(toReadableLogLine('{"msg":"m","to":{"id":18446744073709551615,"s":1.50}}').fields).toBe(
+    'to={"id":18446744073709551615,"s":1.50}',
+  );
+});
+
 it.each(['plain {text}', '{"msg":"cut o', '{"other":1}', ''])('leaves %j as it is', (line) => {
   expect(toReadableLogLine(line)).toEqual({ message: line, fields: '' });
 });
