@@ -166,7 +166,7 @@ export class MessageRecognizer {
   }
 
   #findEntries(fields: Fields): readonly unknown[] {
-    const named = this.#find(fields, 'entries', (value) => typeof value === 'object' && !isRawNumber(value));
+    const named = this.#find(fields, 'entries', isEntryList);
     if (named === undefined) return fields.map(([, value]) => value).find(Array.isArray) ?? [];
     return Array.isArray(named) ? named : named === null ? [] : [named];
   }
@@ -208,6 +208,11 @@ function isIndex(value: unknown): value is number {
 
 function isTerm(value: unknown): value is Term {
   return isIndex(value) && value >= 0;
+}
+
+/** A program may also send a single entry, or null for none. */
+function isEntryList(value: unknown): value is object | null {
+  return typeof value === 'object' && !isRawNumber(value);
 }
 
 function isBoolean(value: unknown): value is boolean {
