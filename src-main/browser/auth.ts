@@ -15,7 +15,9 @@ export class BrowserAuth {
   #token: string | undefined = randomBytes(24).toString('base64url');
 
   constructor(port: number) {
-    this.#hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`]);
+    // Browsers omit the default port, 80, as `URL` does.
+    const hosts = [`127.0.0.1:${port}`, `localhost:${port}`];
+    this.#hosts = new Set(hosts.flatMap((host) => [host, new URL(`http://${host}`).host]));
     // Cookies are not scoped by port, so two servers on one machine need different cookie names.
     this.#cookieName = `quorum-lab-${port}`;
   }
@@ -34,7 +36,7 @@ export class BrowserAuth {
     const { host, origin } = request.headers;
     if (host === undefined || !this.#hosts.has(host)) return false;
     if (origin === undefined) return !originRequired;
-    return origin === `http://${host}`;
+    return origin === new URL(`http://${host}`).origin;
   }
 
   isAuthenticated(request: IncomingMessage): boolean {

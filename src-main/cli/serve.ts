@@ -1,5 +1,7 @@
 /** `quorum-lab serve`: serves the UI to a browser on this machine. */
+import { BLOCKED_PORTS } from '../browser/blocked-ports.ts';
 import { startBrowserHost } from '../browser/server.ts';
+import { buildWindowIfStale } from './build-window.ts';
 import {
   print,
   printJson,
@@ -21,6 +23,10 @@ const PRINTERS = { info: printProgress, warn: printWarning, error: printError };
 
 export async function serve(words: string[], flags: ServeFlags): Promise<number> {
   const port = parseIntegerFlag('--port', flags.port, 0, 65_535);
+  if (BLOCKED_PORTS.has(port))
+    throw new UsageError(
+      `Browsers refuse to connect to port ${port}. Choose another with --port, or omit --port to use a free one.`,
+    );
   const isOpened = (word: string): boolean =>
     flags.bin === undefined || word.startsWith('quorum-lab:') || /\.qlab(\.gz)?$/i.test(word);
   const open = words.filter(isOpened);
@@ -31,6 +37,7 @@ export async function serve(words: string[], flags: ServeFlags): Promise<number>
   const atFinding = flags.finding === true;
   if (atFinding && open.every((word) => word.startsWith('quorum-lab:')))
     throw new UsageError('--finding needs a trace file, as in "serve run.qlab --finding".');
+  await buildWindowIfStale();
   const host = await startBrowserHost({
     port,
     open,

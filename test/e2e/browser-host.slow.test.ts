@@ -206,6 +206,11 @@ describe('quorum-lab serve prints an error without a stack trace and exits with 
       () => ['--port', '99999'],
       /^error: --port must be an integer from 0 to 65535/,
     ],
+    [
+      'if browsers block the port',
+      () => ['--port', '6000'],
+      /^error: Browsers refuse to connect to port 6000\./,
+    ],
     ['if the file is not a trace', () => [cli], /cli\.js is not a trace/],
     ['if the file does not exist', () => ['missing.qlab'], /missing\.qlab does not exist/],
     ['if the link is invalid', () => ['quorum-lab://run/nonsense'], /is not a valid Quorum Lab link/],

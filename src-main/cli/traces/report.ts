@@ -3,8 +3,6 @@ import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
-import { isSourceCheckout } from '../../runtime/command-text.ts';
-import { getResourceFolder } from '../../runtime/resources.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { formatSize } from '../../text/amounts.ts';
 import {
@@ -13,16 +11,9 @@ import {
   type ReportFormat,
 } from '../../formats/model/report-formats.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { buildWindowIfStale } from '../build-window.ts';
 import { showProgressUnlessPrinting, runHelperProcess } from '../helper-process.ts';
-import {
-  escapeToOneLine,
-  parseChoiceFlag,
-  print,
-  printJson,
-  printProgress,
-  printWarning,
-  UsageError,
-} from '../output.ts';
+import { escapeToOneLine, parseChoiceFlag, print, printJson, printWarning, UsageError } from '../output.ts';
 import { isUtcTimeFlag, parseTimeFlag } from './time-flag.ts';
 import { withTraceFile, withTraceReader, reportTraceCaveats } from './trace-file.ts';
 import { listInputNotes, withInputTrace } from './import-files.ts';
@@ -52,10 +43,7 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
     throw new UsageError('--from and --to apply only to --format replay.');
   // The report process sees only a trace that was made from the logs, or unpacked.
   if (out !== null && out !== '-') assertReplaceable({ file: out, inputs: [file], force });
-  if (format === 'replay' && isSourceCheckout()) {
-    const { ensureBuilt } = await import('../../desktop/launcher/build.ts');
-    await ensureBuilt(path.dirname(getResourceFolder()), printProgress);
-  }
+  if (format === 'replay') await buildWindowIfStale();
   const request = {
     foreign: true,
     format,

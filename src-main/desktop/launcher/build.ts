@@ -6,8 +6,12 @@ import { createHash } from 'node:crypto';
 import { spawn } from 'node:child_process';
 import { mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { openDatabase } from '../../trace/sqlite.ts';
 
 const STAMP = 'out/.built-from';
+const LOCK = 'node_modules/.build-lock';
+const LOCK_POLL_MS = 200;
 const INPUTS = [
   'src-main',
   'src-renderer',
@@ -69,12 +73,38 @@ export async function isBuildUpToDate(root: string): Promise<boolean> {
 export async function ensureBuilt(root: string, say: (line: string) => void): Promise<void> {
   if (await isBuildUpToDate(root)) return;
   say('building the window (this takes a few seconds)');
-  const warnings = await build(root);
+  // Another process may finish the same build while this one waits for the lock.
+  const warnings = await withBuildLock(root, async () => ((await isBuildUpToDate(root)) ? '' : bundle(root)));
   if (warnings) say(warnings);
 }
 
 /** Builds `out/`. Resolves with the bundler's warnings, or rejects with its errors. */
-export async function build(root: string): Promise<string> {
+export function build(root: string): Promise<string> {
+  return withBuildLock(root, () => bundle(root));
+}
+
+/**
+ * Runs `work` while no other process builds, because each build empties `out/`. The lock is an SQLite transaction,
+ * which the operating system releases however its process ends.
+ */
+async function withBuildLock(root: string, work: () => Promise<string>): Promise<string> {
+  const lock = openDatabase(path.join(root, LOCK), { lockTimeoutMs: 0 });
+  try {
+    while (!lock.inTransaction) {
+      try {
+        lock.exec('BEGIN IMMEDIATE');
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'SQLITE_BUSY') throw error;
+        await sleep(LOCK_POLL_MS);
+      }
+    }
+    return await work();
+  } finally {
+    lock.close();
+  }
+}
+
+async function bundle(root: string): Promise<string> {
   const of = await fingerprint(root);
   const warnings = await new Promise<string>((resolve, reject) => {
     const bundler = path.join(root, 'node_modules/electron-vite/bin/electron-vite.js');

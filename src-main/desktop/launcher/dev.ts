@@ -8,7 +8,6 @@ import { createInterface } from 'node:readline';
 import { createServer } from 'vite';
 import config from '../../../electron.vite.config.ts';
 import { exitWhenNpmExits } from '../../runtime/npm.ts';
-import { ensureBuilt } from './build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const PORT = 5173;
@@ -30,8 +29,6 @@ async function startLab(): Promise<URL> {
 }
 
 async function main(): Promise<void> {
-  // Build first, because the backend refuses to start without a built UI.
-  await ensureBuilt(root, (line) => console.error(line));
   const lab = await startLab();
   const toLab = { target: lab.origin, changeOrigin: true, headers: { origin: lab.origin } };
   const server = await createServer({

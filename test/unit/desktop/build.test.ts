@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -6,7 +6,8 @@ import { ensureBuilt, isBuildUpToDate } from '../../../src-main/desktop/launcher
 
 /** A fake electron-vite that writes the output files of a build. */
 const BUNDLER = `
-  import { mkdirSync, writeFileSync } from 'node:fs';
+  import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+  appendFileSync('builds', 'x');
   if (process.env.BUNDLER_FAILS) { console.error('src-main/x.ts: unexpected token'); process.exit(1); }
   for (const file of ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html', 'out/replay/window.js']) {
     mkdirSync(file.slice(0, file.lastIndexOf('/')), { recursive: true });
@@ -37,6 +38,12 @@ describe('the build for npm start', () => {
     expect(await isBuildUpToDate(root)).toBe(true);
     await ensureBuilt(root, (line) => said.push(line));
     expect(said).toHaveLength(1);
+  });
+
+  it('runs once if several callers need it at the same time', async () => {
+    await Promise.all([1, 2, 3].map(() => ensureBuilt(root, () => undefined)));
+    expect(await readFile(path.join(root, 'builds'), 'utf8')).toBe('x');
+    expect(await isBuildUpToDate(root)).toBe(true);
   });
 
   it('is stale if a source file is changed or added, or an output file is missing', async () => {
