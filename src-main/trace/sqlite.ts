@@ -1,8 +1,25 @@
 /** The only module that opens SQLite databases, whether for traces, node logs or state machines. */
+import path from 'node:path';
 import Database from 'better-sqlite3';
 
 export type SqliteDatabase = Database.Database;
 export type SqliteStatement = Database.Statement;
+
+/** Outside Windows, SQLite allows 512 bytes for a path, of which it keeps 8 for the suffix `-journal`. */
+const PATH_BYTES_MAX = 504;
+
+export class PathTooLongError extends Error {
+  readonly code = 'ENAMETOOLONG';
+}
+
+/** Throws `PathTooLongError` if the path is too long for SQLite, which would only say that it cannot open the file. */
+export function assertSqlitePath(file: string): void {
+  const bytes = Buffer.byteLength(path.resolve(file));
+  if (bytes > PATH_BYTES_MAX && process.platform !== 'win32')
+    throw new PathTooLongError(
+      `The path ${file} is too long: it has ${bytes} bytes, and SQLite allows ${PATH_BYTES_MAX}. Use a folder with a shorter path.`,
+    );
+}
 
 interface OpenDatabaseOptions {
   /** Opens an existing file without write access. */
@@ -16,9 +33,10 @@ interface OpenDatabaseOptions {
  * error instead of undefined behaviour. The file's schema may not call functions with side effects, and cell
  * sizes are checked as pages are read.
  *
- * @throws SQLite's own error if the file cannot be opened.
+ * @throws PathTooLongError, or SQLite's own error if the file cannot be opened.
  */
 export function openDatabase(file: string, options: OpenDatabaseOptions = {}): SqliteDatabase {
+  if (file !== ':memory:') assertSqlitePath(file);
   const database = new Database(file, {
     readonly: options.readonly ?? false,
     timeout: options.lockTimeoutMs ?? 5000,

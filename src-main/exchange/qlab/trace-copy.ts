@@ -17,7 +17,7 @@ import { queryTraceInfo, queryChangedRules } from '../../trace/reader/queries/ov
 import { TraceOpenError } from '../../trace/reader/trace-open-error.ts';
 import { syncFile } from '../../trace/recorder/trace-file.ts';
 import { recoverFromSpools, markMissingEvents } from '../../trace/repair.ts';
-import { openDatabase } from '../../trace/sqlite.ts';
+import { assertSqlitePath, PathTooLongError, openDatabase } from '../../trace/sqlite.ts';
 import type { ExportOptions, ExportOutcome, ImportExportProgress } from '../exchange-messages.ts';
 import { exportTrace } from '../export.ts';
 import { importTrace } from '../import.ts';
@@ -56,6 +56,7 @@ export async function copyTrace(
   const planned = { file: out, inputs: [traceFile], force };
   assertReplaceable(planned);
   try {
+    assertSqlitePath(part);
     const copied = redact ? await copyRedacted(options, progress) : await copyWhole(options);
     if (range !== undefined) keepOnlyRange(part, range);
     if (compressed) await compressCopy(part);
@@ -67,7 +68,8 @@ export async function copyTrace(
   } catch (error) {
     removePartialOutput(part);
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
-    if (error instanceof BusyFileError) throw new ExchangeError(error.message, { cause: error });
+    if (error instanceof BusyFileError || error instanceof PathTooLongError)
+      throw new ExchangeError(error.message, { cause: error });
     throw new ExchangeError(`Cannot copy ${traceFile} to ${out}: ${getErrorMessage(error)}.`, {
       cause: error,
     });

@@ -3,7 +3,12 @@ import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
-import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
+import {
+  PathTooLongError,
+  openDatabase,
+  type SqliteDatabase,
+  type SqliteStatement,
+} from '../../trace/sqlite.ts';
 import { MEASURE_REVISIONS } from '../measures/revisions.ts';
 import { formatChangedFiles } from '../model/result-changes.ts';
 import { formatSystems } from '../model/results.ts';
@@ -420,6 +425,7 @@ function openResultsDatabase(file: string): SqliteDatabase {
   } catch (error) {
     database?.close();
     if (error instanceof ResultsFileError) throw error;
+    if (error instanceof PathTooLongError) throw new ResultsFileError(error.message, { cause: error });
     throw new ResultsFileError(
       `${file} is not an experiment results file (${(error as Error).message}). Choose another folder with --out.`,
       { cause: error },

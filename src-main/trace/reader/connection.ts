@@ -110,7 +110,7 @@ function openMigrated(file: string, foreign: boolean): Opened {
     return openOrCopy(file);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-    if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR|BUSY|FULL)/.test(code)) throw error;
+    if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR|BUSY|FULL)|^ENAMETOOLONG/.test(code)) throw error;
     return openCopy(file, migrateTraceDatabase);
   }
 }
@@ -126,7 +126,7 @@ function isBeingRecorded(database: SqliteDatabase): boolean {
 }
 
 /**
- * Opens a trace or a results file, falling back to a temporary copy if the folder is read-only. SQLite must create
+ * Opens a trace or a results file, falling back to a temporary copy if the folder is read-only or the path is too long. SQLite must create
  * auxiliary files to read a database in WAL mode, such as a truncated trace, or to roll back an interrupted write.
  */
 export function openOrCopy(file: string): Opened {
@@ -134,7 +134,7 @@ export function openOrCopy(file: string): Opened {
     return { database: openReadable(file) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-    if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR)/.test(code)) throw error;
+    if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR)|^ENAMETOOLONG/.test(code)) throw error;
   }
   return openCopy(file);
 }

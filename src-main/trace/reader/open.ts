@@ -5,6 +5,7 @@ import { TraceConnection } from './connection.ts';
 import { runQuery } from './queries/index.ts';
 import { validateQueryResult } from './validate-result.ts';
 import { createDamagedTraceError, toTraceOpenError } from './check-trace-file.ts';
+import { findMalformedValue } from './find-malformed-value.ts';
 import { readTraceStatus } from './status.ts';
 import type { TraceQueryFunction } from '../model/queries/query-function.ts';
 
@@ -54,20 +55,7 @@ class TraceReader implements TraceHandle {
       if (this.#foreign) validateQueryResult(answer);
       return answer;
     } catch (error) {
-      const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-      if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB')
-        throw toTraceOpenError(error, this.file);
-      // Malformed trace data causes these errors deep inside a query. Their messages would not help the user,
-      // so report a damaged trace instead.
-      if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
-        throw Object.assign(
-          createDamagedTraceError(this.file, `the data for the query "${name}" is malformed`),
-          {
-            cause: error,
-          },
-        );
-      const why = getErrorMessage(error).replace(/\.$/, '');
-      throw new Error(`The query "${name}" failed on ${this.file}: ${why}.`, { cause: error });
+      throw this.#explain(error, name, connection);
     } finally {
       this.#releaseIfShared();
     }
@@ -77,6 +65,29 @@ class TraceReader implements TraceHandle {
     clearTimeout(this.#idle);
     this.#connection?.close();
     this.#connection = undefined;
+  }
+
+  /** Returns the error to show for a failed query. It blames the file only if there is evidence of damage. */
+  #explain(error: unknown, query: QueryName, { database }: TraceConnection): Error {
+    if (isCorruption(error)) return toTraceOpenError(error, this.file);
+    const failed = `The query "${query}" failed on ${this.file}: ${getErrorMessage(error).replace(/\.$/, '')}.`;
+    // Both malformed data and a bug cause these errors, deep inside a query.
+    if (!(error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError))
+      return new Error(failed, { cause: error });
+    let column: string | undefined;
+    try {
+      column = findMalformedValue(database);
+    } catch (unreadable) {
+      return toTraceOpenError(unreadable, this.file);
+    }
+    return column === undefined
+      ? new Error(
+          `${failed} No damage was found in the trace, so please report this as a bug in Quorum Lab.`,
+          {
+            cause: error,
+          },
+        )
+      : createDamagedTraceError(this.file, `a value in ${column} is malformed`, { cause: error });
   }
 
   /**
@@ -91,6 +102,10 @@ class TraceReader implements TraceHandle {
       this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
     else this.close();
   }
+}
+
+function isCorruption(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && /^SQLITE_(CORRUPT|NOTADB)/.test(String(error.code));
 }
 
 /** Opens a trace in this process for the duration of `work`. */

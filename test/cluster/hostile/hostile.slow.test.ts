@@ -104,6 +104,7 @@ function complaintsAbout(text: string, file: string): string[] {
   return [
     text.includes(path.basename(file)) ? '' : 'does not name the file',
     /undefined|\[object|\bat .*:\d+:\d+|NaN|Cannot read/.test(text) ? 'exposes internals' : '',
+    text.includes('No damage was found') ? 'blames the lab' : '',
     text.endsWith('.') ? '' : 'is not a sentence',
     text.length > 600 ? 'is too long' : '',
   ].filter((complaint) => complaint !== '');
