@@ -32,9 +32,12 @@ import { renderRemedy } from './report-remedy.ts';
 import { renderRunLink } from './report-table.ts';
 import { renderSourceLines, renderWarnings } from './report-warnings.ts';
 
-const PICTURE_PX = 896;
+/** The widths of a picture on a large screen or on paper, and on a phone. */
+type PictureWidths = Readonly<Record<'for-page' | 'for-phone', number>>;
+
+const PICTURE_PX: PictureWidths = { 'for-page': 896, 'for-phone': 358 };
 /** A close-up is inside a row, which is indented. */
-const CLOSE_UP_PX = 840;
+const CLOSE_UP_PX: PictureWidths = { 'for-page': 840, 'for-phone': 314 };
 
 export function renderOpening(data: ReportData): Markup {
   const { info, summary, findings } = data;
@@ -55,17 +58,17 @@ export function renderOpening(data: ReportData): Markup {
     ${listRemedies(summary.incidents).map(renderRemedy)} ${!warnings.isProminent && renderWarnings(warnings)}`;
 }
 
-function renderLanePicture(picture: LanePicture, { info }: ReportData, width: number): Markup | false {
+/** Draws the picture for each width, because a scaled one would have unreadable labels. The style sheet shows one. */
+function renderLanePicture(picture: LanePicture, { info }: ReportData, widths: PictureWidths): Markup[] {
   const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
-  const drawing = drawLanePicture(picture, info, palette, width);
-  return (
-    drawing !== null &&
-    html`<div class="scroll">
-      <svg class="lanes" viewBox="0 0 ${width} ${drawing.heightPx}" role="img" aria-label="${drawing.text}">
-        ${drawing.shapes.map(renderShape)}
-      </svg>
-    </div>`
-  );
+  return Object.entries(widths).flatMap(([use, width]) => {
+    const drawing = drawLanePicture(picture, info, palette, width);
+    if (drawing === null) return [];
+    const { heightPx, text, shapes } = drawing;
+    return html`<svg class="lanes ${use}" viewBox="0 0 ${width} ${heightPx}" role="img" aria-label="${text}">
+      ${shapes.map(renderShape)}
+    </svg>`;
+  });
 }
 
 function renderEffects(data: ReportData): Markup | false {

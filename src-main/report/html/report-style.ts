@@ -23,7 +23,8 @@ a{color:var(--accent)}
 b{font-weight:600}
 li{overflow-wrap:anywhere}
 summary{cursor:pointer}
-.lanes{display:block;width:100%;min-width:34rem;margin:.5rem 0}
+.lanes{display:block;width:100%;margin:.5rem 0}
+.for-phone{display:none;max-width:30rem}
 .incidents{margin:.75rem 0 1.25rem;font-size:.93em;overflow-wrap:anywhere}
 .effect,.headings{border-bottom:1px solid var(--line)}
 .row{display:grid;grid-template-columns:var(--columns);gap:.4rem 1rem;align-items:baseline;padding:.5rem 0}
@@ -92,7 +93,7 @@ pre{margin:.5rem 0;padding:.75rem .9rem;background:var(--s2);border-radius:4px;w
 .muted{color:var(--t3)}
 footer{margin-top:3rem;padding-top:.75rem;border-top:1px solid var(--line);color:var(--t3);font-size:.86em}
 .font-mono{font-family:'JetBrains Mono',ui-monospace,Menlo,Consolas,monospace}
-@media screen and (max-width:40rem){main{padding:1.5rem 1rem}dl{grid-template-columns:max-content 1fr}.wide{grid-column:2}.row,.observed{display:flex;flex-wrap:wrap;gap:.1rem .75rem}.said{flex-basis:100%}.headings{display:none}caption{max-width:calc(100vw - 2rem)}}
+@media screen and (max-width:40rem){main{padding:1.5rem 1rem}.for-page{display:none}.for-phone{display:block}dl{grid-template-columns:max-content 1fr}.wide{grid-column:2}.row,.observed{display:flex;flex-wrap:wrap;gap:.1rem .75rem}.said{flex-basis:100%}.headings{display:none}caption{max-width:calc(100vw - 2rem)}}
 @media print{
 body{font-size:10.5pt}
 main{max-width:none;padding:0}

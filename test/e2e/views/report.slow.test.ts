@@ -152,6 +152,14 @@ inWindow('browser', 'a report', (open) => {
     await expect.poll(() => shown.locator('.note > :last-child').allTextContents()).toEqual(notes);
     const settings = shown.getByText('Node options');
     await expect.poll(() => settings.isVisible()).toBe(false);
+    await shown.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(wide).toBeLessThanOrEqual(0);
+    // The picture fits a phone without being scaled down.
+    const lanes = shown.locator('.lanes:visible').first();
+    await expect
+      .poll(() => lanes.evaluate((svg: SVGSVGElement) => svg.clientWidth / svg.viewBox.baseVal.width))
+      .toBe(1);
+    await takePageScreenshot(shown, 'report-phone');
     await shown.close();
 
     await page.getByRole('button', { name: 'Summary' }).click();

@@ -290,7 +290,7 @@ describe('the report page', () => {
   it('omits deselected sections, but never the opening', async () => {
     const text = await page({ bookmarks: { bookmarks: [bookmark(1e9, 'Marked')] } }, ['faults']);
     expect([...text.matchAll(/<h2 id="(.*?)"/g)].map(([, id]) => id)).toEqual(['faults', 'run']);
-    expect(text).toMatch(/<h1>[^]*class="lanes"[^]*<p class="muted">[^<]*: kill n2\.</);
+    expect(text).toMatch(/<h1>[^]*class="lanes [^]*<p class="muted">[^<]*: kill n2\.</);
   });
 });
 
