@@ -118,8 +118,8 @@ function refuseOtherNotations(quantity: Quantity, text: string): void {
   const [sum] = /[\d.]+ ?s \d+ ?ms/.exec(text) ?? [];
   if (sum !== undefined)
     throw new QuestionError(`"${sum}" can be one value or two. Give each value one unit, and ${CLEAR_LIST}.`);
-  // Three digits after a comma are thousands or the next value, except after a zero.
-  const [decimal] = /\b0,\d+|\d+,(?!\d{3}\b)\d+/.exec(text.replace(/(?<=\d)(?=[a-zμ])/g, ' ')) ?? [];
+  // Three or more digits after a comma are thousands or the next value, except after a zero.
+  const [decimal] = /\b0,\d+|\d+,\d\d?(?!\d)/.exec(text.replace(/(?<=\d)(?=[a-zμ])/g, ' ')) ?? [];
   if (decimal !== undefined && Array.isArray(tryRead(quantity, text.replace(/(?<=\d),(?=\d)/g, '.'))))
     throw new QuestionError(
       `The comma in "${decimal}" is ambiguous. Write ${decimal.replace(',', '.')} for one value, or "${decimal.replace(',', ', ')}" for two.`,
