@@ -9,7 +9,7 @@ answer: >-
   higher term in any message clears votedFor, and a node that starts an election sets it to itself. A heartbeat, a
   restart or a return to follower within the same term must not clear it, or the node could vote twice in that term.
 conclusion: Only a new term gives a node a new vote
-sources: [{ title: 'Raft paper, Figure 2 and §5.2' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2 and §5.2' }]
 wordings:
   - When should I reset votedFor to null?
   - Does AppendEntries from the elected leader reset votedFor?

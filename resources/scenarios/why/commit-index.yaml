@@ -10,7 +10,7 @@ answer: >-
   commits an entry of its own term, which covers all earlier entries, and reports the new index to its followers. A
   node whose state machine was only in memory then applies those entries again.
 conclusion: The logs are enough to rebuild commitIndex
-sources: [{ title: 'Ongaro’s dissertation, §3.8' }, { title: 'Raft paper, Figure 2' }]
+sources: [{ title: 'Ongaro’s dissertation, §3.8' }, { title: 'Raft paper (extended version), Figure 2' }]
 wordings:
   - commitIndex and lastApplied are volatile state
   - Do I need to save the commit index to disk or stable storage?

@@ -10,7 +10,8 @@ answer: >-
   that the two logs match. It then applies entries in order until lastApplied reaches commitIndex, usually after
   the client has its reply.
 conclusion: The next AppendEntries carries the commit index
-sources: [{ title: 'Raft paper, §5.3 and Figure 2' }, { title: 'Ongaro’s dissertation, §3.5' }]
+sources:
+  [{ title: 'Raft paper (extended version), §5.3 and Figure 2' }, { title: 'Ongaro’s dissertation, §3.5' }]
 wordings:
   - When does a follower apply an entry to its state machine?
   - What is leaderCommit for?

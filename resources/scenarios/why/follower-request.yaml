@@ -9,7 +9,7 @@ answer: >-
   there. Only the leader adds new entries to the log, so one node decides their order. An implementation may
   instead let the follower forward the request to the leader.
 conclusion: Every write goes through the leader
-sources: [{ title: 'Raft paper, §5.1 and §8' }, { title: 'Ongaro’s dissertation, §6.2' }]
+sources: [{ title: 'Raft paper (extended version), §5.1 and §8' }, { title: 'Ongaro’s dissertation, §6.2' }]
 wordings:
   - ErrNotLeader, node is not the leader
   - NotLeaderException when I call apply on a replica

@@ -10,7 +10,11 @@ answer: >-
   and every commit needs both majorities. Adding or removing a single voter needs no joint configuration, because those
   majorities always overlap.
 conclusion: The old and the new majority must both agree
-sources: [{ title: 'Raft paper, §6 and Figure 10' }, { title: 'Ongaro’s dissertation, §4.1 and §4.3' }]
+sources:
+  [
+    { title: 'Raft paper (extended version), §6 and Figure 10' },
+    { title: 'Ongaro’s dissertation, §4.1 and §4.3' },
+  ]
 wordings:
   - What is C_old,new for?
   - Is it safe to add or remove two servers at once?

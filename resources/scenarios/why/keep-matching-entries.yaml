@@ -9,7 +9,7 @@ answer: >-
   entries. The leader may already have committed those entries because of that reply. A follower therefore truncates its
   log only where an entry has the same index as a new one, but a different term.
 conclusion: An old message must not shorten the log
-sources: [{ title: 'Raft paper, Figure 2 and §5.5' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2 and §5.5' }]
 wordings:
   - Can I just drop everything after prevLogIndex and append the new entries?
   - Duplicate, delayed or out-of-order AppendEntries RPC

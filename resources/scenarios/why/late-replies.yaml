@@ -10,7 +10,7 @@ answer: >-
   second leader or commit an entry that no majority has. Within one term, a late reply counts only for the entries that
   its own request covered, and never lowers matchIndex.
 conclusion: A reply counts only in the term of its request
-sources: [{ title: 'Raft paper, Figure 2, §5.1 and §5.2' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2, §5.1 and §5.2' }]
 wordings:
   - A delayed RequestVote response arrives after the candidate has started a new election
   - Should I count a vote that was granted in a previous term?

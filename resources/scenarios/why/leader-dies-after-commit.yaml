@@ -9,7 +9,7 @@ answer: >-
   leader has the entry. That leader never deletes its own entries, and knows that they are all committed once it commits
   the first entry of its own term.
 conclusion: The next leader has every committed entry
-sources: [{ title: 'Raft paper, §5.4.1, §5.4.2 and §5.4.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.4.1, §5.4.2 and §5.4.3' }]
 wordings:
   - The leader replies to the client and fails before the next heartbeat
   - Followers never received the new leaderCommit

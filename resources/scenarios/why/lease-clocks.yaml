@@ -10,7 +10,7 @@ answer: >-
   that a majority acknowledged, and it shortens that time by a drift bound. If the clocks drift apart by more
   than that bound, for example while a virtual machine is paused, the old leader can return stale data.
 conclusion: A lease is only as safe as its drift bound
-sources: [{ title: 'Ongaro’s dissertation, §6.4.1' }, { title: 'Raft paper, §8' }]
+sources: [{ title: 'Ongaro’s dissertation, §6.4.1' }, { title: 'Raft paper (extended version), §8' }]
 wordings:
   - Is a leader lease safe with clock skew or drift?
   - ReadOnlyLeaseBased vs ReadOnlySafe

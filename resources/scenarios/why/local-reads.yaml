@@ -10,7 +10,7 @@ answer: >-
   arrived; a follower can be behind too, so it must first ask the leader how far to apply. A lease can replace that
   round, but only if clock drift is bounded.
 conclusion: A replaced leader can return old data
-sources: [{ title: 'Raft paper, §8' }, { title: 'Ongaro’s dissertation, §6.4' }]
+sources: [{ title: 'Raft paper (extended version), §8' }, { title: 'Ongaro’s dissertation, §6.4' }]
 wordings:
   - Stale read from a deposed or partitioned leader
   - ReadIndex and linearizable read-only queries

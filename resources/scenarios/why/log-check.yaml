@@ -9,7 +9,7 @@ answer: >-
   leader that were never committed, so it rejects AppendEntries, even a heartbeat, unless its entry at prevLogIndex has the term
   prevLogTerm. After a rejection, the leader retries from an earlier index, and overwrites the entries that differ.
 conclusion: If one entry matches, all earlier entries match
-sources: [{ title: 'Raft paper, Figure 2 and §5.3' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2 and §5.3' }]
 wordings:
   - What is the consistency check of AppendEntries?
   - How does Raft guarantee the Log Matching Property?

@@ -10,7 +10,7 @@ answer: >-
   length counts only if the terms are equal. Together with the rule for commits, this ensures that every new leader
   holds all committed entries.
 conclusion: A longer log can lack a committed entry
-sources: [{ title: 'Raft paper, §5.4.1 and §5.4.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.4.1 and §5.4.3' }]
 wordings:
   - Election restriction and Leader Completeness
   - lastLogTerm and lastLogIndex in RequestVote

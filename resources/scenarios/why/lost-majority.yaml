@@ -9,7 +9,7 @@ answer: >-
   crashed node from one that is cut off and still working. Without a majority, the cluster commits nothing and elects no
   leader until enough nodes are back.
 conclusion: One of three is not a majority
-sources: [{ title: 'Raft paper, §2, §5.2 and §5.3' }]
+sources: [{ title: 'Raft paper (extended version), §2, §5.2 and §5.3' }]
 wordings:
   - Does the quorum shrink when nodes go down?
   - Do dead or failed servers still count towards the majority?

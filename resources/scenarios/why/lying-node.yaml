@@ -9,7 +9,7 @@ answer: >-
   node, so an acknowledged write can be lost if that node falsely claims to have stored it. To tolerate nodes that lie,
   you need a Byzantine fault-tolerant protocol.
 conclusion: One false reply can lose a write
-sources: [{ title: 'Raft paper, §2' }]
+sources: [{ title: 'Raft paper (extended version), §2' }]
 wordings:
   - Byzantine fault tolerance, BFT, PBFT
   - Is Raft safe with a malicious, hacked or buggy server?

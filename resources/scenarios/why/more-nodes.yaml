@@ -10,7 +10,7 @@ answer: >-
   falls. Add nodes to tolerate more failures; to scale writes, split the data into shards that each have their own Raft
   group.
 conclusion: More nodes add copies, and not capacity
-sources: [{ title: 'Raft paper, §5.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.3' }]
 wordings:
   - Does adding servers increase write throughput or performance?
   - Does Raft scale horizontally?

@@ -9,7 +9,7 @@ answer: >-
   until it has caught up. If a majority needs that node, nothing is committed during that time. A learner, or
   non-voting member, receives the log without counting towards any majority, so the cluster keeps committing.
 conclusion: A voter that lags can block commits
-sources: [{ title: 'Ongaro’s dissertation, §4.2.1' }, { title: 'Raft paper, §6' }]
+sources: [{ title: 'Ongaro’s dissertation, §4.2.1' }, { title: 'Raft paper (extended version), §6' }]
 wordings:
   - What is a non-voting member or learner node for in Raft?
   - AddVoter vs AddNonvoter

@@ -10,7 +10,7 @@ answer: >-
   follower has acknowledged: it starts at 0 after each election, only grows, and is the only one that counts towards a
   commit.
 conclusion: nextIndex is a guess, and matchIndex is confirmed
-sources: [{ title: 'Raft paper, Figure 2 and §5.3' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2 and §5.3' }]
 wordings:
   - The leader's volatile state, nextIndex[] and matchIndex[]
   - Isn't matchIndex always nextIndex - 1?

@@ -9,7 +9,7 @@ answer: >-
   together with an entry of its own term, so it appends a no-op at once. Without a no-op, it can neither apply the
   remaining entries nor serve reads that bypass the log until a client writes.
 conclusion: The no-op commits everything before it
-sources: [{ title: 'Raft paper, §5.4.2 and §8' }, { title: 'Ongaro’s dissertation, §6.4' }]
+sources: [{ title: 'Raft paper (extended version), §5.4.2 and §8' }, { title: 'Ongaro’s dissertation, §6.4' }]
 wordings:
   - no-op, noop, blank or dummy log entry after an election
   - Why does etcd write an empty entry when the leader changes?

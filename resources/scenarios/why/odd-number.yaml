@@ -9,7 +9,7 @@ answer: >-
   nodes or three of four, so both sizes tolerate one failure. An even size is safe, but it takes five nodes to tolerate
   two failures.
 conclusion: It takes five nodes to survive two failures
-sources: [{ title: 'Raft paper, §2 and §5.1' }]
+sources: [{ title: 'Raft paper (extended version), §2 and §5.1' }]
 wordings:
   - Is an even number of servers bad or unsafe?
   - Odd cluster size, 3, 5 or 7 members

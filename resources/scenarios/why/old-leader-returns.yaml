@@ -10,7 +10,7 @@ answer: >-
   requests from an old leader without using a clock. The new leader then overwrites any entries of the old
   leader that conflict with its own log.
 conclusion: A higher term makes a leader step down
-sources: [{ title: 'Raft paper, §5.1 and §5.3' }, { title: 'Ongaro’s dissertation, §3.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.1 and §5.3' }, { title: 'Ongaro’s dissertation, §3.3' }]
 wordings:
   - What are terms for?
   - What is a term in Raft, and why is the term number needed?

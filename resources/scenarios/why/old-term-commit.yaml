@@ -9,7 +9,7 @@ answer: >-
   term. A leader therefore counts replicas only for entries of its current term. Committing one of those commits all
   earlier entries too.
 conclusion: An old entry on a majority can still be overwritten
-sources: [{ title: 'Raft paper, §5.4.2 and Figure 8' }]
+sources: [{ title: 'Raft paper (extended version), §5.4.2 and Figure 8' }]
 wordings:
   - Figure 8 explained
   - Why does the commit rule require log[N].term == currentTerm?

@@ -11,7 +11,7 @@ answer: >-
   from the acceptors.
 conclusion: Raft picks a complete log, and Paxos completes one
 sources:
-  - title: 'Raft paper, §5.4.1'
+  - title: 'Raft paper (extended version), §5.4.1'
   - title: 'Paxos Made Simple, §3'
   - title: 'Ongaro’s dissertation, §11.2.2'
 wordings:

@@ -9,7 +9,7 @@ answer: >-
   has a copy. If the follower then loses its copy, the nodes that lack the entry can elect a leader, and an acknowledged
   write is lost. The follower therefore syncs its log to disk before it replies.
 conclusion: Only a copy on disk counts
-sources: [{ title: 'Ongaro’s dissertation, §3.8' }, { title: 'Raft paper, Figure 2' }]
+sources: [{ title: 'Ongaro’s dissertation, §3.8' }, { title: 'Raft paper (extended version), Figure 2' }]
 wordings:
   - Do I have to fsync the log before replying to AppendEntries?
   - Why must log entries be persisted to stable storage?

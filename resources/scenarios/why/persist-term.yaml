@@ -9,7 +9,8 @@ answer: >-
   from the old leader, which may then commit a write that the new leader overwrites. It could also vote a second time in
   a term, because votedFor only has a meaning together with its term.
 conclusion: The stored term keeps an old leader out
-sources: [{ title: 'Raft paper, Figure 2 and §5.1' }, { title: 'Ongaro’s dissertation, §3.8' }]
+sources:
+  [{ title: 'Raft paper (extended version), Figure 2 and §5.1' }, { title: 'Ongaro’s dissertation, §3.8' }]
 wordings:
   - currentTerm
   - Does the term number have to be on stable storage?

@@ -8,7 +8,8 @@ answer: >-
   Because a node that forgets its vote in a crash can vote again in the same term. Any two majorities share a node, so a
   term has at most one leader only if that node votes once. A node therefore writes votedFor to disk before it replies.
 conclusion: A forgotten vote can be given twice
-sources: [{ title: 'Raft paper, Figure 2 and §5.2' }, { title: 'Ongaro’s dissertation, §3.8' }]
+sources:
+  [{ title: 'Raft paper (extended version), Figure 2 and §5.2' }, { title: 'Ongaro’s dissertation, §3.8' }]
 wordings:
   - votedFor
   - Which state has to be persistent in Raft?

@@ -9,7 +9,7 @@ answer: >-
   that split vote in every term. With random timeouts, one node usually times out first and collects the votes before
   another one starts.
 conclusion: Equal timeouts repeat a split vote
-sources: [{ title: 'Raft paper, §5.2 and §9.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.2 and §9.3' }]
 wordings:
   - What is a split vote, and how is it resolved?
   - What if two candidates start an election at the same time?

@@ -10,7 +10,7 @@ answer: >-
   themselves. An implementation can instead transfer leadership first, and let the new leader remove the old
   one.
 conclusion: A leader commits its own removal, then steps down
-sources: [{ title: 'Raft paper, §6' }, { title: 'Ongaro’s dissertation, §4.2.2' }]
+sources: [{ title: 'Raft paper (extended version), §6' }, { title: 'Ongaro’s dissertation, §4.2.2' }]
 wordings:
   - What if the leader is not in the new configuration?
   - Leader is not part of C_new

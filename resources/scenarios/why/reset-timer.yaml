@@ -9,7 +9,7 @@ answer: >-
   node denies does not count, even if it has a higher term. Otherwise, a candidate whose log is too old to win could
   keep the nodes that can win from ever starting an election.
 conclusion: A denied vote does not restart the timer
-sources: [{ title: 'Raft paper, Figure 2 and §5.2' }]
+sources: [{ title: 'Raft paper (extended version), Figure 2 and §5.2' }]
 wordings:
   - Does a rejected RequestVote reset the election timeout?
   - Should I reset the timeout on every RPC that a server receives?

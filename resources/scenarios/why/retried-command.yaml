@@ -9,7 +9,7 @@ answer: >-
   remembers the latest serial number and the result for each client. It answers a duplicate with the stored result
   instead of executing it again.
 conclusion: A retry must not be executed again
-sources: [{ title: 'Raft paper, §8' }, { title: 'Ongaro’s dissertation, §6.3' }]
+sources: [{ title: 'Raft paper (extended version), §8' }, { title: 'Ongaro’s dissertation, §6.3' }]
 wordings:
   - Exactly-once semantics or at-least-once delivery
   - Client sessions, request ids and sequence numbers

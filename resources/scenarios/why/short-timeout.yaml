@@ -9,7 +9,7 @@ answer: >-
   before their votes arrive. The terms then keep rising and nothing is committed, although no committed data is lost.
   The paper recommends a timeout of about ten times the round trip or more, including the disk write.
 conclusion: No election finishes in time
-sources: [{ title: 'Raft paper, §5.6 and §9.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.6 and §9.3' }]
 wordings:
   - How small can the election timeout be?
   - Timeout set too low or too aggressive for the network latency

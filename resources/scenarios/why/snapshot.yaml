@@ -9,7 +9,7 @@ answer: >-
   that it has applied. A leader uses InstallSnapshot only when it has discarded the next entry that a follower needs, and
   continues with ordinary entries afterwards.
 conclusion: A snapshot replaces discarded entries
-sources: [{ title: 'Raft paper, §7' }]
+sources: [{ title: 'Raft paper (extended version), §7' }]
 wordings:
   - What triggers the InstallSnapshot RPC?
   - Log compaction and a lagging or slow replica

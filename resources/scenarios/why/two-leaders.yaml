@@ -9,7 +9,7 @@ answer: >-
   replaced, but a majority has moved to the higher term and would reject its entries. The old leader steps down as soon
   as it sees that term.
 conclusion: Only the leader with a majority commits
-sources: [{ title: 'Raft paper, §5.1, §5.2 and §5.3' }]
+sources: [{ title: 'Raft paper (extended version), §5.1, §5.2 and §5.3' }]
 wordings:
   - How does Raft prevent split brain?
   - Two servers both think that they are the leader

@@ -10,7 +10,7 @@ answer: >-
   and commit different writes. A cluster needs three nodes to survive one failure, and the last running node of
   a larger cluster cannot elect itself either.
 conclusion: One vote of two is not a majority
-sources: [{ title: 'Raft paper, §5.2 and §2' }, { title: 'Ongaro’s dissertation, §3.4' }]
+sources: [{ title: 'Raft paper (extended version), §5.2 and §2' }, { title: 'Ongaro’s dissertation, §3.4' }]
 wordings:
   - 2 node cluster, killed the leader and the other one never takes over
   - Last remaining server is stuck in candidate state

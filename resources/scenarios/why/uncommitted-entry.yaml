@@ -9,7 +9,7 @@ answer: >-
   both; if not, the old entry is overwritten. A client that got no reply therefore cannot know whether its write took
   effect.
 conclusion: The next leader that commits decides
-sources: [{ title: 'Raft paper, §5.3 and §5.4.2' }]
+sources: [{ title: 'Raft paper (extended version), §5.3 and §5.4.2' }]
 wordings:
   - The leader dies before it has replicated a write to a majority
   - Are uncommitted log entries discarded, rolled back or kept?

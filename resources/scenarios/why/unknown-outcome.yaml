@@ -9,7 +9,7 @@ answer: >-
   by the same leader or a new one, or may be lost, and the client can see the same timeout or error in each
   case. A retry may apply the write twice, unless a serial number lets the cluster detect the duplicate.
 conclusion: The same timeout can hide success or failure
-sources: [{ title: 'Raft paper, §8 and §5.3' }, { title: 'Ongaro’s dissertation, §6.3' }]
+sources: [{ title: 'Raft paper (extended version), §8 and §5.3' }, { title: 'Ongaro’s dissertation, §6.3' }]
 wordings:
   - Apply returned an error but the entry was committed anyway
   - ErrLeadershipLost, leadership lost while committing log
