@@ -2,6 +2,7 @@
 import { ConfigProvider } from 'reka-ui';
 import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import { HAS_LAB } from './bridge/replay.ts';
+import { ignoreDoubleClicks } from './commands/double-clicks.ts';
 import { keepFocus } from './commands/keep-focus.ts';
 import { defineCommands, listenForShortcuts } from './commands/registry.ts';
 import CommandButton from './components/CommandButton.vue';
@@ -123,6 +124,7 @@ const disposers = [
   defineCommands(commands, 'app'),
   listenForShortcuts(window),
   keepFocus(),
+  ignoreDoubleClicks(),
   syncUrl(),
   noteOpenedRuns(),
   announceElections(),

@@ -195,10 +195,16 @@ onUnmounted(dispose);
       >
       <template #actions>
         <div class="flex shrink-0 items-center gap-1">
-          <CommandButton command="compare.zoom-out" label="Zoom out" hide-key class="button-bare">
+          <CommandButton
+            command="compare.zoom-out"
+            data-repeats
+            label="Zoom out"
+            hide-key
+            class="button-bare"
+          >
             <Minus class="size-4" />
           </CommandButton>
-          <CommandButton command="compare.zoom-in" label="Zoom in" hide-key class="button-bare">
+          <CommandButton command="compare.zoom-in" data-repeats label="Zoom in" hide-key class="button-bare">
             <Plus class="size-4" />
           </CommandButton>
           <CommandButton command="compare.fit" label="Show both runs in full" hide-key class="button-bare"

@@ -235,7 +235,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   'list of runs and new runs': {
     files: 'src-renderer/features/cluster-settings src-renderer/features/runs',
-    tests: 'e2e/etcd e2e/exchange e2e/foreign e2e/own-program e2e/run-again',
+    tests: 'e2e/all-runs e2e/etcd e2e/exchange e2e/foreign e2e/own-program e2e/run-again',
   },
   storage: {
     files: 'src-main/lab/storage src-renderer/features/storage test/support/full-disk.c',

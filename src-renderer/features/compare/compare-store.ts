@@ -4,6 +4,7 @@ import type { RunComparisonScope, Nanoseconds, RunId } from '../../../src-main/a
 import type { useCursorStore } from '../../stores/cursor.ts';
 import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { useRunsStore } from '../../stores/runs.ts';
 import { makeStoreAppWide } from '../../stores/scope.ts';
 import type { useSelectionStore } from '../../stores/selection.ts';
 import type { useTimelineStore } from '../../stores/timeline.ts';
@@ -26,6 +27,7 @@ interface ComparedRunStores extends SyncedTimelineState {
 export const useCompareStore = makeStoreAppWide(
   defineStore('compare', () => {
     const run = useRunStore();
+    const runs = useRunsStore();
     const view = useViewStore();
     const other = useComparisonRunStore();
     const choices = shallowRef<Record<ComparisonSide, readonly AlignmentChoice[]> | null>(null);
@@ -47,8 +49,9 @@ export const useCompareStore = makeStoreAppWide(
     /** If true, that range is played once when both runs have loaded. */
     const playsOnOpen = ref(false);
     const dialogOpen = ref(false);
-    /** The runs that the user has selected for comparison in the Home view, at most two. */
-    const chosen = ref<RunId[]>([]);
+    const ticked = ref<RunId[]>([]);
+    /** The runs that the user has selected for comparison in the Home view and that still exist, at most two. */
+    const chosen = computed(() => ticked.value.filter((id) => runs.byId.has(id)));
     const shown = shallowRef<Partial<Record<ComparisonSide, ComparedRunStores>>>({});
 
     const keys = computed<Record<ComparisonSide, string>>(() => {
@@ -73,7 +76,7 @@ export const useCompareStore = makeStoreAppWide(
     ): Promise<void> {
       if (a === b) throw new Error('A run cannot be compared with itself. Choose a different run.');
       dialogOpen.value = false;
-      chosen.value = [];
+      ticked.value = [];
       other.forget();
       reset();
       await run.open(a);
@@ -96,7 +99,7 @@ export const useCompareStore = makeStoreAppWide(
     function choose(runId: RunId, on: boolean): void {
       const others = chosen.value.filter((id) => id !== runId);
       // At most two runs can be selected, so selecting a third replaces the one that was selected first.
-      chosen.value = on ? [...others.slice(-1), runId] : others;
+      ticked.value = on ? [...others.slice(-1), runId] : others;
     }
 
     function align(side: ComparisonSide, key: string): void {

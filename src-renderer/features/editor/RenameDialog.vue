@@ -5,6 +5,8 @@ import { useActionWithError } from '../../stores/attempt.ts';
 import type { AutosavedDocument } from './autosave.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
+const PLAIN_NAME = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
+
 const props = defineProps<{ file: AutosavedDocument }>();
 const emit = defineEmits<{ renamed: []; close: [] }>();
 const name = ref(props.file.id.value.name);
@@ -14,7 +16,9 @@ async function rename(): Promise<void> {
   const { id, notice } = props.file;
   if (!(await attempt(() => props.file.rename(name.value)))) return;
   if (id.value.name !== name.value)
-    notice.value = `The name “${name.value}” is not available, so the file is now “${id.value.name}”.`;
+    notice.value = PLAIN_NAME.test(name.value)
+      ? `The name “${name.value}” is taken, so the file is now “${id.value.name}”.`
+      : `The file is now “${id.value.name}”, because a name consists of lower-case letters, digits and hyphens.`;
   emit('renamed');
   emit('close');
 }

@@ -118,7 +118,9 @@ onUnmounted(dispose);
           </li>
         </ul>
         <div class="-ml-2 flex flex-wrap gap-1">
-          <CommandButton command="editor.seed" class="button-bare !text-accent">Another seed</CommandButton>
+          <CommandButton command="editor.seed" data-repeats class="button-bare !text-accent"
+            >Another seed</CommandButton
+          >
           <CommandButton command="editor.timeline" class="button-bare !text-accent"
             >Open Timeline</CommandButton
           >

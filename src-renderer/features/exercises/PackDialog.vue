@@ -186,6 +186,7 @@ async function save(): Promise<void> {
                 class="button button-bare px-1.5"
                 :aria-label="`Move ${one.title} ${word}`"
                 :aria-disabled="chosen[at + by] === undefined || undefined"
+                data-repeats
                 @click="move(at, by, $event)"
               >
                 <component :is="icon" class="size-4" aria-hidden="true" />

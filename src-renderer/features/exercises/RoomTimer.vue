@@ -62,7 +62,7 @@ function toggle(): void {
             {{ minutes }} minutes
           </button>
           <template v-if="leftMs !== null">
-            <button type="button" class="button" @click="addMinute">One more minute</button>
+            <button type="button" class="button" data-repeats @click="addMinute">One more minute</button>
             <button type="button" class="button" @click="toggle">
               {{ heldMs === null ? 'Pause' : 'Resume' }}
             </button>

@@ -62,6 +62,7 @@ function trials({ id, done, wanted }: ExperimentRunSummary): string {
               v-if="row.state === 'interrupted' && !row.isFromOtherCode && experiments.running === null"
               type="button"
               class="chip ml-1"
+              :disabled="experiments.obstacle !== null"
               :aria-label="`Resume ${row.title}`"
               @click="experiments.resume(row.id)"
             >

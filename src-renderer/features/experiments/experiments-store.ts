@@ -219,8 +219,8 @@ export const useExperimentsStore = makeStoreAppWide(
     /** Tests the claims with these ids, or all claims if the list is empty. */
     const measureClaims = (claims: string[]): Promise<void> =>
       whileStarting(() => bridge.call('measureClaims', { claims }));
-    const resume = (resultsId: ResultsId): Promise<boolean> =>
-      attempt(() => bridge.call('resumeExperiment', { resultsId }));
+    const resume = (resultsId: ResultsId): Promise<void> =>
+      whileStarting(() => bridge.call('resumeExperiment', { resultsId }));
     const stop = (): Promise<boolean> => attempt(() => bridge.call('stopExperiment', {}));
 
     return {

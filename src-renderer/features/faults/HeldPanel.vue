@@ -51,9 +51,8 @@ function actionsFor({ isFolded }: HeldMessageRow): typeof RELEASE_ACTIONS {
     : RELEASE_ACTIONS;
 }
 
-/** Ignores the second click of a double-click, because the next message has moved under the pointer. */
-function release({ messages }: HeldMessageRow, how: MessageReleaseAction, { detail }: MouseEvent): void {
-  if (detail < 2) held.release(messages, how).catch(() => undefined);
+function release({ messages }: HeldMessageRow, how: MessageReleaseAction): void {
+  held.release(messages, how).catch(() => undefined);
 }
 /** Formats how long a message has been held. Empty under 100 ms, and while the clocks are frozen. */
 function waited({ messages: [message] }: HeldMessageRow): string {
@@ -92,7 +91,7 @@ function toggle(link: string): void {
       <template v-if="ready">
         <CommandButton command="held.drop-all" class="button-bare text-t2">Drop all</CommandButton>
         <CommandButton command="held.deliver-all" class="button-bare text-t2">Deliver all</CommandButton>
-        <CommandButton command="held.step" hide-key label="Step" class="button-primary px-5"
+        <CommandButton command="held.step" data-repeats hide-key label="Step" class="button-primary px-5"
           >Step</CommandButton
         >
       </template>
@@ -151,7 +150,7 @@ function toggle(link: string): void {
               :class="way.how === 'deliver' ? 'border-accent text-accent' : 'border-transparent text-t2'"
               :title="way.does"
               :aria-label="`${way.word} ${nameOf(row)}`"
-              @click="release(row, way.how, $event)"
+              @click="release(row, way.how)"
             >
               {{ way.word }}
             </button>

@@ -93,8 +93,12 @@ const pinKey = computed(() => getCommandShortcut('follow.pin'));
         <template v-if="showsSteps || !followed.waterfall">
           <StepList :steps="followed.moments" :position="following.position" @choose="following.goTo" />
           <div class="mt-1.5 flex flex-wrap gap-2">
-            <button type="button" class="button" @click="runCommand('follow.previous')">Previous step</button>
-            <button type="button" class="button" @click="runCommand('follow.next')">Next step</button>
+            <button type="button" class="button" data-repeats @click="runCommand('follow.previous')">
+              Previous step
+            </button>
+            <button type="button" class="button" data-repeats @click="runCommand('follow.next')">
+              Next step
+            </button>
           </div>
         </template>
       </section>

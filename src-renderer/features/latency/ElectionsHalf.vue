@@ -140,10 +140,12 @@ onUnmounted(
           >First election</CommandButton
         >
         <template v-if="hasMany || asTable">
-          <CommandButton command="latency.previous-election" class="button-bare text-t2"
+          <CommandButton command="latency.previous-election" data-repeats class="button-bare text-t2"
             >Previous</CommandButton
           >
-          <CommandButton command="latency.next-election" class="button-bare text-t2">Next</CommandButton>
+          <CommandButton command="latency.next-election" data-repeats class="button-bare text-t2"
+            >Next</CommandButton
+          >
         </template>
       </template>
       <FailoverBars

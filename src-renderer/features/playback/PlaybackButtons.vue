@@ -71,6 +71,7 @@ const ICON = { class: 'size-4', fill: 'currentColor', 'stroke-width': 1.5, 'aria
       aria-keyshortcuts="Space"
       :aria-label="isRunning ? 'Pause the view' : 'Play'"
       :title="`${formatTitle(isRunning ? 'Pause the view' : 'Play', 'playback.toggle')}${isRunning && run.live ? '. The cluster keeps running.' : ''}`"
+      data-repeats
       @click="runCommand('playback.toggle')"
     >
       <component :is="isRunning ? Pause : Play" v-bind="ICON" />
@@ -81,6 +82,7 @@ const ICON = { class: 'size-4', fill: 'currentColor', 'stroke-width': 1.5, 'aria
       :aria-label="skip.label"
       :aria-disabled="cursor.atEdge || undefined"
       :title="formatTitle(skip.label, skip.command)"
+      data-repeats
       @click="runCommand(skip.command)"
     >
       <SkipForward v-bind="ICON" :stroke-width="2.5" />

@@ -84,8 +84,10 @@ function turn(by: number): void {
       <p v-if="rows.length === 0" class="px-2 py-1.5 text-t2">The query returned no rows.</p>
     </div>
     <div v-if="pages > 1" class="flex items-center gap-2 border-t border-line px-3 py-1">
-      <button type="button" class="chip" :aria-disabled="page === 0" @click="turn(-1)">Previous page</button>
-      <button type="button" class="chip" :aria-disabled="page === pages - 1" @click="turn(1)">
+      <button type="button" class="chip" :aria-disabled="page === 0" data-repeats @click="turn(-1)">
+        Previous page
+      </button>
+      <button type="button" class="chip" :aria-disabled="page === pages - 1" data-repeats @click="turn(1)">
         Next page
       </button>
       <span class="text-t2">Rows {{ formatCount(first + 1) }} to {{ formatCount(first + rows.length) }}</span>

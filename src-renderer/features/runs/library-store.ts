@@ -14,6 +14,7 @@ import type {
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge, useConnectionStore } from '../../stores/bridge.ts';
+import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
@@ -48,6 +49,7 @@ export const useRunLibraryStore = defineStore('library', () => {
   const connection = useConnectionStore();
   const runs = useRunsStore();
   const run = useRunStore();
+  const other = useComparisonRunStore();
   const view = useViewStore();
   const experiments = useExperimentsStore();
   const course = useCourseStore();
@@ -287,6 +289,7 @@ export const useRunLibraryStore = defineStore('library', () => {
     const done = await attempt('delete', () => bridge.call('deleteRun', { runId }));
     if (done === undefined) return;
     if (run.runId === runId) run.close();
+    if (other.runId === runId) other.forget();
     runs.drop(runId);
   }
 

@@ -17,6 +17,7 @@ const run = useRunStore();
       type="button"
       class="button button-bare"
       :aria-label="`Earlier ${run.words.entries}`"
+      data-repeats
       @click="emit('turn', -1)"
     >
       <ChevronLeft class="size-4" />
@@ -25,6 +26,7 @@ const run = useRunStore();
       type="button"
       class="button button-bare"
       :aria-label="`Later ${run.words.entries}`"
+      data-repeats
       @click="emit('turn', 1)"
     >
       <ChevronRight class="size-4" />

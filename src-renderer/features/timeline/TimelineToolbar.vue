@@ -30,10 +30,10 @@ const ICON = { class: 'size-4', 'stroke-width': 1.5, 'aria-hidden': true };
         class="mr-1.5"
         >Follow live</CommandButton
       >
-      <CommandButton command="timeline.zoom-out" label="Zoom out" hide-key class="button-bare">
+      <CommandButton command="timeline.zoom-out" data-repeats label="Zoom out" hide-key class="button-bare">
         <Minus v-bind="ICON" />
       </CommandButton>
-      <CommandButton command="timeline.zoom-in" label="Zoom in" hide-key class="button-bare">
+      <CommandButton command="timeline.zoom-in" data-repeats label="Zoom in" hide-key class="button-bare">
         <Plus v-bind="ICON" />
       </CommandButton>
       <CommandButton command="timeline.fit" label="Show the whole run" hide-key class="button-bare">

@@ -94,6 +94,7 @@ onUnmounted(() => {
         class="button"
         title="Previous step (←)"
         :aria-disabled="tour.index === 0 || undefined"
+        data-repeats
         @click="tour.goTo(tour.index - 1)"
       >
         Back
@@ -114,6 +115,7 @@ onUnmounted(() => {
         type="button"
         class="button button-primary ml-auto min-w-28"
         :title="tour.isLast ? undefined : 'Next step (→)'"
+        :data-repeats="!tour.isLast || undefined"
         @click="forward"
       >
         {{ forwardLabel }}

@@ -17,7 +17,7 @@ const exercises = useExercisesStore();
   <div class="flex flex-wrap justify-end gap-2">
     <template v-if="run.live">
       <CommandButton v-if="exercises.isOpen" command="cluster.add" hide-key>Add a node</CommandButton>
-      <CommandButton v-else command="cluster.write">Write…</CommandButton>
+      <CommandButton v-else command="cluster.write" data-repeats>Write…</CommandButton>
       <CommandButton v-if="control.lacks('partition') === null" command="fault.divide" hide-key
         >Partition…</CommandButton
       >

@@ -22,9 +22,7 @@ const canDeliver = computed(
 function nameOf({ message }: HeldMarker): string {
   return `${canDeliver.value ? 'Deliver' : 'Held'} ${message.type} from ${message.from} to ${message.to}`;
 }
-function onClick(event: MouseEvent, { message }: HeldMarker): void {
-  // The next message may have moved under the pointer by the second click of a double-click.
-  if (event.detail > 1) return;
+function onClick({ message }: HeldMarker): void {
   // The control store shows the error of a refused command.
   if (canDeliver.value) held.release([message], 'deliver').catch(() => undefined);
   else selection.select('message', message.id);
@@ -41,7 +39,7 @@ function onClick(event: MouseEvent, { message }: HeldMarker): void {
       :style="{ left: `${marker.x}px`, top: `${marker.y}px` }"
       :title="nameOf(marker)"
       :aria-label="nameOf(marker)"
-      @click="onClick($event, marker)"
+      @click="onClick(marker)"
     ></button>
   </div>
 </template>
