@@ -4,6 +4,7 @@ import tailwindcss from '@tailwindcss/vite';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
 import { build, type InlineConfig, type Plugin } from 'vite';
+import { precomputeModule, PRECOMPUTED_MODULE } from './src-main/desktop/launcher/precompute.ts';
 import { hashTrialSources } from './src-main/experiments/trials/code-identity.ts';
 
 const root = import.meta.dirname;
@@ -78,6 +79,14 @@ function withoutSharedChunks(names: readonly string[]): Plugin {
         });
       }
     },
+  };
+}
+
+/** Replaces each `*.precomputed.ts` with its results, so that no process parses shipped files to list them. */
+function precomputedModules(): Plugin {
+  return {
+    name: 'precomputed-modules',
+    load: { filter: { id: PRECOMPUTED_MODULE }, handler: precomputeModule },
   };
 }
 
@@ -204,7 +213,7 @@ function replayViewer(): Plugin {
 
 export default defineConfig({
   main: {
-    plugins: [withoutSharedChunks(STARTED_OFTEN), pdfFiles()],
+    plugins: [precomputedModules(), withoutSharedChunks(STARTED_OFTEN), pdfFiles()],
     define: { BUNDLED_CODE_IDENTITY: JSON.stringify(hashTrialSources(source('src-main'))) },
     build: {
       target: NODE,
@@ -232,6 +241,8 @@ export default defineConfig({
       license: { fileName: 'licences.md' },
       rolldownOptions: {
         input: entries,
+        // Otherwise every build would warn that the precomputed modules take a few seconds.
+        checks: { bundlerTimings: false },
         output: {
           // Keep the output flat, so that `import.meta.dirname` is `out/main` in every file.
           entryFileNames: '[name].js',

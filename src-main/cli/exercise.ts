@@ -1,11 +1,9 @@
-/** `quorum-lab exercise list|run|grade|check`: lists, plays, grades and verifies exercises. */
+/** `quorum-lab exercise run|grade|check`: plays, grades and verifies exercises. */
 import { existsSync } from 'node:fs';
 import { explainUnavailableExercise } from '../exercises/availability.ts';
 import { FileError } from '../scenarios/text-file.ts';
-import { readCourse, loadBuiltInCourse, type Course } from '../exercises/course.ts';
-import { loadBuiltInExercise } from '../exercises/exercise.ts';
+import { loadBuiltInExercise, readCourse, loadBuiltInCourse, type Course } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise-fields.ts';
-import { buildSetupScenario } from '../exercises/exercise-scenario.ts';
 import {
   BONUS_SCRIPT_NAME,
   getBonusScript,
@@ -27,17 +25,8 @@ import { generateRandomSeed } from '../scenarios/header.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
-import {
-  print,
-  printJson,
-  printProgress,
-  UsageError,
-  parseIntegerFlag,
-  printError,
-  printWarning,
-} from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, printError } from './output.ts';
 import { chooseRunLocation } from '../lab/runs/run-location.ts';
-import { formatTextTable } from './table.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import { parseEngineFlag } from './run/option-flag.ts';
 import { VERDICT_LABELS } from './verdict-colours.ts';
@@ -78,46 +67,6 @@ function openOne(name: string): Exercise {
   const [exercise, ...others] = open(name).exercises;
   if (exercise !== undefined && others.length === 0) return exercise;
   throw new UsageError(`${name} is a pack of several exercises. Specify one of them.`);
-}
-
-export async function listExercises({ pack, json }: { pack?: string; json?: true }): Promise<void> {
-  const course = pack === undefined ? loadBuiltInCourse() : readCourse(pack);
-  const mine = pack === undefined ? listUserExercises() : [];
-  for (const { problem } of mine) if (problem !== null) printWarning(problem);
-  const listed = [
-    ...course.exercises,
-    ...mine.flatMap(({ name, exercise }) => (exercise ? [{ ...exercise, id: name }] : [])),
-  ];
-  const reasons = await Promise.all(listed.map(explainUnavailableExercise));
-  const exercises = listed.map((exercise, at) => {
-    const reason = reasons[at] ?? null;
-    const { id, order, title, minutes, group, goal } = exercise;
-    const { nodes } = buildSetupScenario(exercise).cluster;
-    return {
-      id,
-      order,
-      title,
-      minutes,
-      group,
-      goal,
-      nodes,
-      engines: exercise.engines,
-      available: reason === null,
-      reason,
-    };
-  });
-  if (json) return printJson<'exercise list'>({ exercises });
-  print(
-    formatTextTable([
-      ['exercise', 'minutes', 'title'],
-      ...exercises.map(({ id, minutes, title, available }) => [
-        id,
-        minutes,
-        available ? title : `${title} (unavailable)`,
-      ]),
-    ]),
-  );
-  for (const { id, reason } of exercises) if (reason !== null) print(`\n${id}: ${reason}`);
 }
 
 function partOf(exercise: Exercise, wanted: string, engine: ScenarioEngine): AttemptScript {

@@ -1,9 +1,11 @@
 import { readSystem } from '../scenarios/system-setup.ts';
 import type { Exercise } from './exercise-fields.ts';
-import { getExerciseSystem } from './exercise-scenario.ts';
+import { getExerciseSystem } from './exercise-system.ts';
 
 /** Returns the reason why the exercise cannot run on this machine, or null if it can. */
-export async function explainUnavailableExercise(exercise: Exercise): Promise<string | null> {
+export async function explainUnavailableExercise(
+  exercise: Pick<Exercise, 'setup' | 'problem'>,
+): Promise<string | null> {
   if (exercise.problem !== undefined) return exercise.problem;
   const system = readSystem(getExerciseSystem(exercise));
   if (system.needsProgram === true) return 'An exercise cannot run your own program.';

@@ -10,13 +10,9 @@ import { chooseUserDocument, listUserDocuments } from '../runtime/user-documents
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { getYamlFieldLocation, readYaml } from '../scenarios/yaml-file.ts';
 import { readIntendedFormat } from '../text/file-formats.ts';
-import {
-  exerciseSchema,
-  findCulpritFlaw,
-  packedExerciseSchema,
-  toExerciseId,
-  listBuiltInExercises,
-} from './exercise.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
+import { exerciseSchema, findCulpritFlaw, packedExerciseSchema, toExerciseId } from './exercise.ts';
+import { listBuiltInExercises } from './catalogue/built-in-exercises.precomputed.ts';
 import { exerciseFileSchema, type Exercise, type ExerciseFields } from './exercise-fields.ts';
 import { identifyExercise } from './identity/identify-exercise.ts';
 import { findUserExercise, readUserExercise } from './user-exercises.ts';
@@ -190,4 +186,13 @@ export function loadBuiltInCourse(): Course {
     showAfterMs: 0,
     exercises: listBuiltInExercises(),
   };
+}
+
+/** Returns a built-in exercise. Throws {@link FileError} if the name is unknown. */
+export function loadBuiltInExercise(name: string): Exercise {
+  const all = listBuiltInExercises();
+  const found = all.find(({ id }) => id === name);
+  if (found !== undefined) return found;
+  const names = all.map(({ id }) => id);
+  throw new FileError(`Unknown exercise "${name}". ${suggestOrList(name, names, 'exercises')}`);
 }

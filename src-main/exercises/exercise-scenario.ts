@@ -47,11 +47,6 @@ export function getExerciseQuorums({ setup }: Pick<Exercise, 'setup'>): Quorums 
   return readQuorums(((setup?.cluster ?? {}) as { options?: object }).options ?? {});
 }
 
-/** Returns the id of the system that the exercise names, if any. */
-export function getExerciseSystem({ setup }: Pick<Exercise, 'setup'>): string | undefined {
-  return ((setup?.cluster ?? {}) as { system?: string }).system;
-}
-
 /** Returns the selected planted bug, or undefined if the exercise has none. */
 function getSelectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
   return bugs?.[drawn - 1]?.bug;

@@ -1,20 +1,17 @@
 /** Reads exercise files, and checks that their fields agree with each other. */
 import { createHash } from 'node:crypto';
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { isQuiescenceBug } from '../node/groups/planted-bugs.ts';
 import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
-import { FileError, readText } from '../scenarios/text-file.ts';
+import { FileError } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import { getResourceFolder } from '../runtime/resources.ts';
 import { toEventPattern } from './earlier-copies.ts';
 import { findKeptFaultFlaws } from './faults/kept-faults.ts';
 import { findQuestionFlaws } from './question-flaws.ts';
 import { getSystem } from '../systems/systems.ts';
-import { getExerciseSystem } from './exercise-scenario.ts';
+import { getExerciseSystem } from './exercise-system.ts';
 import { EXERCISE_ACTIONS, EXERCISE_PANEL_ACTIONS } from './checkpoints.ts';
 import { exerciseFields, type ExerciseFields, type Exercise } from './exercise-fields.ts';
-import { suggestOrList } from '../text/nearest-name.ts';
 import { describeUnknownWord, reportFlaw, type FieldFlaw, type Flaw } from '../scenarios/problems/flaw.ts';
 import { findScriptFlaw, listSteps } from './script-flaw.ts';
 
@@ -181,11 +178,6 @@ export function selectPlantedBug(exercise: Exercise, number: number): Exercise {
   return { ...exercise, ...extra, drawn: place + 1 };
 }
 
-/** Reads an exercise file. Throws {@link FileError} with the file, line and column. */
-function readExercise(file: string): Exercise {
-  return parseExercise(file, readText(file));
-}
-
 /** Names the exercise after its file, as the built-in ones are. Use `parseCourse` for a file that results refer to. */
 export function parseExercise(file: string, text: string): Exercise {
   const { value } = readYaml(file, text, exerciseSchema);
@@ -204,29 +196,4 @@ export function toExerciseId(file: string): string {
   // Add a hash so that different titles in non-Latin scripts get different ids.
   const extra = isWhole ? '' : createHash('sha256').update(title).digest('hex').slice(0, 8);
   return [name.slice(0, 48), extra].filter((part) => part !== '').join('-') || 'exercise';
-}
-
-let builtInExercises: readonly Exercise[] | undefined;
-
-/** Returns the built-in exercises in course order. Their files are read once. */
-export function listBuiltInExercises(): readonly Exercise[] {
-  const folder = path.join(getResourceFolder(), 'exercises');
-  return (builtInExercises ??= readdirSync(folder)
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => readExercise(path.join(folder, file)))
-    .sort((a, b) => a.order - b.order || a.id.localeCompare(b.id)));
-}
-
-/** Returns a built-in exercise. Throws {@link FileError} if the name is unknown. */
-export function loadBuiltInExercise(name: string): Exercise {
-  const all = listBuiltInExercises();
-  const found = all.find((one) => one.id === name);
-  if (found !== undefined) return found;
-  throw new FileError(
-    `Unknown exercise "${name}". ${suggestOrList(
-      name,
-      all.map((one) => one.id),
-      'exercises',
-    )}`,
-  );
 }

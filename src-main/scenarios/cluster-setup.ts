@@ -11,8 +11,8 @@ import {
 import { findGivenLogsConflict, type ResolvedCluster } from './language/given-logs-field.ts';
 import { GROUPS_NEED_RAFT, GROUPS_NEED_SIMULATION } from './language/groups.ts';
 import { blankSkippedSteps, flattenSteps } from './language/step.ts';
-import { splitOptionsByProtocolSupport } from './options.ts';
-import { readProfile, resolveProfileOptions } from './profile.ts';
+import { resolveProfileOptions, splitOptionsByProtocolSupport } from './options.ts';
+import { readProfile } from './profile.ts';
 import { explainUnsupportedBug, type Scenario } from './scenario.ts';
 import { adaptToSystem, listOverruledOptions, readSystem } from './system-setup.ts';
 import { omitRandomPauses } from './language/stage-pauses.ts';

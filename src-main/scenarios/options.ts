@@ -10,6 +10,7 @@ import {
 } from '../consensus/protocols.ts';
 import { getProtocolName } from '../trace/model/protocols/protocols.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
+import { FileError } from './text-file.ts';
 
 /** Applies overrides in order, so later ones win. Use {@link findOptionsProblem} to validate the result. */
 export function applyOptionOverrides(
@@ -20,6 +21,17 @@ export function applyOptionOverrides(
     (options, each) => (each === undefined ? options : mergeOptionChanges(options, toOptionChanges(each))),
     base,
   );
+}
+
+/** Applies overrides to a profile's options. Throws {@link FileError} if the result is invalid or unsafe. */
+export function resolveProfileOptions(
+  { protocol, options: base }: { protocol: ProtocolId; options: ProtocolOptions },
+  ...overrides: readonly (OptionOverrides | undefined)[]
+): ProtocolOptions {
+  const options = applyOptionOverrides(base, ...overrides);
+  const flaw = findOptionsProblem(protocol, options);
+  if (flaw !== undefined) throw new FileError(`These options are incompatible: ${flaw.text}.`);
+  return options;
 }
 
 /** The result of converting options from one protocol to another. */

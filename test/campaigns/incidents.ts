@@ -11,11 +11,8 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import {
-  INCIDENT_PREFIX,
-  listIncidentEntries,
-  type IncidentEntry,
-} from '../../src-main/scenarios/incidents/incident-entry.ts';
+import { INCIDENT_PREFIX, type IncidentEntry } from '../../src-main/scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario, type BuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { listIncidentProblems, runGalleryScenario } from '../cluster/harness/incident-runs.ts';
 import { TEST_SEED } from '../support/seed.ts';

@@ -8,7 +8,8 @@
  */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import { listWhyEntries, WHY_PREFIX } from '../../src-main/scenarios/incidents/why-entry.ts';
+import { WHY_PREFIX } from '../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { checkQuestion } from '../cluster/harness/why-runs.ts';
 import { TEST_SEED } from '../support/seed.ts';
 import { readGalleryArguments } from './gallery-arguments.ts';

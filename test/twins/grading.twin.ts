@@ -2,7 +2,7 @@
  * An attempt at an exercise that is graded while it runs, against the grade from its saved trace. The run only
  * supplies the seed, which selects the exercise, the student's steps and the times at which the window polls.
  */
-import { listBuiltInExercises } from '../../src-main/exercises/exercise.ts';
+import { listBuiltInExercises } from '../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { IncrementalGrader, gradeTrace } from '../../src-main/exercises/graded-trace.ts';
 import { runAndRecordAttempt } from '../../src-main/exercises/recorded-attempt.ts';
 import { listAttemptScripts } from '../../src-main/exercises/scripted-attempt.ts';

@@ -23,7 +23,7 @@ function addExerciseCommand(program: LabCommand): void {
     .option('--pack <file>', 'list the exercises in this pack file instead of the built-in ones')
     .json()
     .examples('exercise list')
-    .loads(async () => (await import('../exercise.ts')).listExercises);
+    .loads(async () => (await import('../exercise-list.ts')).listExercises);
   exercise
     .command('new')
     .summary('Draft an exercise from a trace or a scenario')

@@ -1,23 +1,27 @@
 /** `quorum-lab scenarios [NAME]`: lists the built-in scenarios and the user's, or prints one. */
 import { formatCliCommand } from '../../runtime/command-text.ts';
-import { listScenarioMetadata, RUNNABLE_FOLDERS } from '../../scenarios/scenario.ts';
+import { listUserDocuments } from '../../runtime/user-documents.ts';
+import { listRunnableMetadata } from '../../scenarios/catalogue/scenario-metadata.precomputed.ts';
 import { printHints, print, printJson } from '../output.ts';
 import { formatTextTable } from '../table.ts';
-import { listUserScenarios, loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 import { removeSchemaComment } from '../../text/file-formats.ts';
 
-export function showScenarios(name: string | undefined, { json = false }: { json?: boolean }): void {
-  if (name === undefined) listScenarios(json);
-  else printScenario(name, json);
+/** Imported on demand, because loading the parser takes longer than listing the built-in scenarios. */
+const importUserScenarios = () => import('../../scenarios/user-scenarios.ts');
+
+export function showScenarios(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
+  return name === undefined ? listScenarios(json) : printScenario(name, json);
 }
 
-function listScenarios(json: boolean): void {
-  const builtIn = RUNNABLE_FOLDERS.flatMap(listScenarioMetadata).map(({ name, title, description }) => ({
+async function listScenarios(json: boolean): Promise<void> {
+  const builtIn = listRunnableMetadata().map(({ name, title, description }) => ({
     name,
     title,
     description,
   }));
-  const own = listUserScenarios().map(({ name, ...read }) =>
+  const files =
+    listUserDocuments('scenario').length === 0 ? [] : (await importUserScenarios()).listUserScenarios();
+  const own = files.map(({ name, ...read }) =>
     'problem' in read
       ? { name, title: '(invalid file)', description: '', isOwn: true, problem: read.problem }
       : { name, title: read.scenario.title, description: read.scenario.description, isOwn: true },
@@ -28,7 +32,8 @@ function listScenarios(json: boolean): void {
   printHints([`To run one: ${formatCliCommand('run NAME')}`]);
 }
 
-function printScenario(given: string, json: boolean): void {
+async function printScenario(given: string, json: boolean): Promise<void> {
+  const { loadScenarioByName } = await importUserScenarios();
   const { name, scenario, text: stored } = loadScenarioByName(given);
   const text = removeSchemaComment(stored);
   if (json)

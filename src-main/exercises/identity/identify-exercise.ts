@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { isEarlierBuiltInExercise } from '../earlier-copies.ts';
 import { omitDerivedFields, type Exercise, type ExerciseFields } from '../exercise-fields.ts';
-import { listBuiltInExercises, toExerciseId } from '../exercise.ts';
+import { toExerciseId } from '../exercise.ts';
+import { listBuiltInExercises } from '../catalogue/built-in-exercises.precomputed.ts';
 import { REVISION_CHARS } from '../model/exercise-id.ts';
 
 const TITLE_CHARS_MAX = 55;

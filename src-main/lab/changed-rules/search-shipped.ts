@@ -2,7 +2,7 @@
 import { parse } from 'yaml';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
 import { listApplicableProtocols } from '../../scenarios/cluster-setup.ts';
-import { listWhyEntries } from '../../scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
 import { changesMembership, flattenSteps, listFaultsInStep } from '../../scenarios/language/step.ts';
 import {
   applyOptionOverrides,

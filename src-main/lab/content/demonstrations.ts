@@ -5,7 +5,7 @@ import type { Demonstration } from '../../api/demonstration.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { getExerciseProtocol } from '../../exercises/exercise-scenario.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
-import { listWhyEntries } from '../../scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
 // Only the texts are read, because validating every grid point would block this process.

@@ -1,9 +1,15 @@
 /** Lists the user's scenarios and the bundled ones for the UI. */
 import type { MethodResult, ScenarioSummary } from '../../api/contract.ts';
 import { toFixedName } from '../../scenarios/incidents/entry-parts.ts';
-import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
-import { findWhyEntry, WHY_PREFIX } from '../../scenarios/incidents/why-entry.ts';
-import { listScenarioMetadata, type ScenarioMetadata } from '../../scenarios/scenario.ts';
+import {
+  listIncidentEntries,
+  listWhyEntries,
+} from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
+import {
+  listRunnableMetadata,
+  listStageMetadata,
+} from '../../scenarios/catalogue/scenario-metadata.precomputed.ts';
+import type { ScenarioMetadata } from '../../scenarios/scenario.ts';
 import { listUserScenarios } from '../../scenarios/user-scenarios.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols/protocols.ts';
 
@@ -11,15 +17,7 @@ import { PROTOCOL_IDS } from '../../trace/model/protocols/protocols.ts';
 let bundled: ScenarioSummary[] | undefined;
 
 export function listScenarioSummaries(): MethodResult<'listScenarios'> {
-  bundled ??= [
-    ...listScenarioMetadata(''),
-    ...listScenarioMetadata('incidents/').filter(({ name }) => findIncidentEntry(name)?.isFixed === false),
-    ...listScenarioMetadata(WHY_PREFIX).filter(({ name }) => findWhyEntry(name)?.fix === undefined),
-    ...listScenarioMetadata('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
-    ...listScenarioMetadata('stages/')
-      .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
-      .map((stage) => ({ ...stage, group: 'Stages' })),
-  ].map(summarize);
+  bundled ??= listBundledSummaries();
   const files = listUserScenarios();
   const own = files
     .filter((one) => 'scenario' in one)
@@ -30,10 +28,28 @@ export function listScenarioSummaries(): MethodResult<'listScenarios'> {
   return { scenarios: [...own, ...bundled], invalid: files.filter((one) => 'problem' in one) };
 }
 
+function listBundledSummaries(): ScenarioSummary[] {
+  const all = listRunnableMetadata().map(summarize);
+  const extend = (name: string, fields: Partial<ScenarioSummary>): ScenarioSummary[] =>
+    all.filter((one) => one.name === name).map((one) => ({ ...one, ...fields }));
+  return [
+    ...all.filter(({ name }) => !name.includes('/')),
+    ...listIncidentEntries().flatMap(({ name, fixedName, fix }) =>
+      extend(name, { fix: { name: fixedName, title: fix.title } }),
+    ),
+    ...listWhyEntries().flatMap(({ name, fix, conclusion, wordings }) =>
+      extend(name, {
+        ...(fix && { fix: { name: toFixedName(name), title: fix.label } }),
+        wordings: [conclusion, ...wordings],
+      }),
+    ),
+    ...all.filter(({ name }) => name.startsWith('bugs/')).sort((a, b) => protocolRank(a) - protocolRank(b)),
+    ...listStageMetadata().map((stage) => summarize({ ...stage, group: 'Stages' })),
+  ];
+}
+
 function summarize({ name, group, title, description, cluster }: ScenarioMetadata): ScenarioSummary {
   const { nodes, profile, protocol = 'raft', system } = cluster;
-  const entry = findIncidentEntry(name)?.entry;
-  const question = findWhyEntry(name)?.entry;
   return {
     name,
     group,
@@ -43,12 +59,9 @@ function summarize({ name, group, title, description, cluster }: ScenarioMetadat
     ...(system === undefined ? {} : { system }),
     nodes,
     profile,
-    ...(entry && { fix: { name: entry.fixedName, title: entry.fix.title } }),
-    ...(question?.fix && { fix: { name: toFixedName(name), title: question.fix.label } }),
-    ...(question && { wordings: [question.conclusion, ...question.wordings] }),
   };
 }
 
-function protocolRank({ cluster }: ScenarioMetadata): number {
-  return PROTOCOL_IDS.indexOf(cluster.protocol ?? 'raft');
+function protocolRank({ protocol }: ScenarioSummary): number {
+  return PROTOCOL_IDS.indexOf(protocol);
 }

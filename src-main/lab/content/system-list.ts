@@ -5,12 +5,7 @@ import {
   resolveClusterSetup,
   CannotRunError,
 } from '../../scenarios/cluster-setup.ts';
-import {
-  listBuiltInScenarios,
-  listIncidentScenarios,
-  listPlantedBugScenarios,
-  listWhyScenarios,
-} from '../../scenarios/scenario.ts';
+import { listRunnableScenarios } from '../../scenarios/catalogue/runnable-scenarios.precomputed.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
@@ -40,19 +35,14 @@ export function listSystemSummaries(noProgram?: string): Promise<SystemSummary[]
   );
 }
 
-/** Cached, because parsing the steps of all scenarios blocks this process. */
-let bundled: ReturnType<typeof listBuiltInScenarios> | undefined;
+/** Cached, because reading all scenarios blocks this process. */
+let bundled: ReturnType<typeof listRunnableScenarios> | undefined;
 
 /** Returns the reason for each scenario that the system cannot run, by scenario name. */
 export function listUnsupportedScenarios(id: string): Record<string, string> {
   const system = readSystem(id);
   const reasons: Record<string, string> = {};
-  bundled ??= [
-    ...listBuiltInScenarios(),
-    ...listIncidentScenarios(),
-    ...listWhyScenarios(),
-    ...listPlantedBugScenarios(),
-  ];
+  bundled ??= listRunnableScenarios();
   for (const { name, scenario } of [...bundled, ...listUserScenarios().filter((one) => 'scenario' in one)]) {
     try {
       resolveClusterSetup(scenario, { system: id });

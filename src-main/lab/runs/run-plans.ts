@@ -16,7 +16,8 @@ import { capitalize, pluralize } from '../../text/words.ts';
 import { generateRandomSeed, createRunHeader } from '../../scenarios/header.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
-import { readProfile, resolveProfileOptions } from '../../scenarios/profile.ts';
+import { readProfile } from '../../scenarios/profile.ts';
+import { resolveProfileOptions } from '../../scenarios/options.ts';
 import { readScenarioText, scenarioSchema, type Scenario } from '../../scenarios/scenario.ts';
 import {
   adaptProgramToStage,

@@ -4,8 +4,11 @@ import type { GalleryIncident, GalleryRun, WhyQuestion } from '../../api/gallery
 import { loadEndState } from '../../explain/end-state/load-end-state.ts';
 import { TaskGroup } from '../../processes/task-group.ts';
 import { toFixedName } from '../../scenarios/incidents/entry-parts.ts';
-import { listIncidentEntries } from '../../scenarios/incidents/incident-entry.ts';
-import { listWhyEntries, WHY_PREFIX } from '../../scenarios/incidents/why-entry.ts';
+import { WHY_PREFIX } from '../../scenarios/incidents/why-entry.ts';
+import {
+  listIncidentEntries,
+  listWhyEntries,
+} from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
 import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import type { RerunManager } from '../reruns/reruns.ts';
 import { planScenario, type RunPlan } from '../runs/run-plans.ts';

@@ -9,8 +9,9 @@ import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
 import { sortWorstFirst } from '../../explain/summary-layout/sort-worst-first.ts';
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
-import { composeIncidentScenario } from '../../scenarios/incidents/compose-scenario.ts';
-import { listIncidentEntries, type IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { composeIncidentScenario, stringifyScenario } from '../../scenarios/incidents/compose-scenario.ts';
+import type { IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
 import { pluralize } from '../../text/words.ts';
 import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
@@ -168,7 +169,7 @@ function findFamousIncident(scenario: string | null): IncidentEntry | undefined 
   // This only saves composing every incident for other scenarios.
   if (!scenario?.includes('group: Incidents')) return undefined;
   return listIncidentEntries().find(
-    (entry) => composeIncidentScenario({ entry, isFixed: false }) === scenario,
+    (entry) => stringifyScenario(composeIncidentScenario({ entry, isFixed: false })) === scenario,
   );
 }
 

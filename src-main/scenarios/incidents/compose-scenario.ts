@@ -1,4 +1,4 @@
-/** Turns an entry of the gallery into the text of an ordinary, self-contained scenario. */
+/** Turns an entry of the gallery into an ordinary, self-contained scenario. */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
@@ -19,10 +19,10 @@ type Draft = z.infer<typeof draftSchema>;
 type DraftStep = Draft['steps'][number];
 
 /**
- * Returns the scenario's YAML. The title of each note becomes the `caption` of the step that it is anchored
+ * Returns the fields of the scenario, before validation. The title of each note becomes the `caption` of the step that it is anchored
  * to. Throws {@link FileError} if an anchor does not match exactly one step.
  */
-export function composeIncidentScenario({ entry, isFixed }: IncidentScenario): string {
+export function composeIncidentScenario({ entry, isFixed }: IncidentScenario): object {
   const { name, title, mechanism, fix } = entry;
   const failing = applyOverrides(name, readBase(entry.scenario), entry);
   const draft = isFixed ? applyOverrides(name, failing, fix) : failing;
@@ -31,7 +31,7 @@ export function composeIncidentScenario({ entry, isFixed }: IncidentScenario): s
   const steps = captioned.map((step, at) =>
     captioned[at - 1]?.['caption'] === undefined ? step : delay(step),
   );
-  return writeScenario(
+  return addHeading(
     {
       title: isFixed ? `${title} (fixed)` : title,
       group: 'Incidents',
@@ -42,7 +42,7 @@ export function composeIncidentScenario({ entry, isFixed }: IncidentScenario): s
 }
 
 /** Like {@link composeIncidentScenario}, for a question. Its two scenarios have the same steps, apart from the captions. */
-export function composeWhyScenario({ entry, fix }: WhyScenario): string {
+export function composeWhyScenario({ entry, fix }: WhyScenario): object {
   const { name, title, answer } = entry;
   const base = applyOverrides(name, readBase(entry.scenario), entry);
   const draft = fix ? applyOverrides(name, base, { ...fix, edits: [] }) : base;
@@ -52,19 +52,24 @@ export function composeWhyScenario({ entry, fix }: WhyScenario): string {
   const steps = addCaptions(name, draft.steps, (fix ?? entry).notes).map((step, at) =>
     noted.includes(at - 1) ? delay(step) : step,
   );
-  return writeScenario(
+  return addHeading(
     { title: fix ? `${title} (${uncapitalize(fix.label)})` : title, group: 'Why?', description: answer },
     { ...draft, steps },
   );
 }
 
-function writeScenario(
+/** Returns the YAML of a composed scenario. */
+export function stringifyScenario(fields: object): string {
+  return stringify(fields, { aliasDuplicateObjects: false });
+}
+
+function addHeading(
   heading: { title: string; group: string; description: string },
   { steps, expect, ...settings }: Draft,
-): string {
+): object {
   const head = { format: 'quorum-lab/scenario', version: 1, ...heading };
   // The head is spread twice, so that its fields come first and also replace those of a shipped scenario.
-  return stringify({ ...head, ...settings, ...head, steps, expect }, { aliasDuplicateObjects: false });
+  return { ...head, ...settings, ...head, steps, expect };
 }
 
 function readBase(scenario: string | object): object {

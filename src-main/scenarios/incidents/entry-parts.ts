@@ -1,8 +1,7 @@
 /** What the two kinds of gallery entry, incidents and questions, have in common. */
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { getResourceFolder } from '../../runtime/resources.ts';
+import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { readYamlFile } from '../yaml-file.ts';
 
 export const title = z.string().trim().min(1).max(120);
@@ -52,20 +51,40 @@ export const commonEntrySchema = variantSchema.extend({
   scenario: z.union([z.string().regex(/^(bugs\/)?[a-z0-9-]+$/), mapping]),
 });
 
-/**
- * Reads the entries of a folder in `resources/scenarios`, sorted by name. Throws `FileError` if a file is invalid.
- *
- * @param prefix The folder with a slash, which is also the start of each name.
- */
-export function readEntries<Entry>(prefix: string, schema: z.ZodType<Entry>): (Entry & { name: string })[] {
-  const folder = path.join(getResourceFolder(), 'scenarios', prefix);
-  return readdirSync(folder)
-    .filter((file) => file.endsWith('.yaml'))
-    .sort()
-    .map((file) => ({
-      ...readYamlFile(path.join(folder, file), schema).value,
-      name: `${prefix}${path.basename(file, '.yaml')}`,
-    }));
+/** Reads the files of a folder in `resources/scenarios`, each at most once. */
+export class EntryFolder<Fields> {
+  readonly #prefix: string;
+  readonly #schema: z.ZodType<Fields>;
+  readonly #entries = new Map<string, Fields & { name: string }>();
+
+  /** @param prefix The folder with a slash, which is also the start of each name. */
+  constructor(prefix: string, schema: z.ZodType<Fields>) {
+    this.#prefix = prefix;
+    this.#schema = schema;
+  }
+
+  /** Returns all entries, sorted by name. Throws `FileError` if a file is invalid. */
+  list(): (Fields & { name: string })[] {
+    return this.#listNames().map((name) => this.#read(name));
+  }
+
+  /** Returns the entry that has this name, or whose fix would have it. Reads no other file. */
+  find(scenarioName: string): (Fields & { name: string }) | undefined {
+    if (!scenarioName.startsWith(this.#prefix)) return undefined;
+    const name = this.#listNames().find((one) => [one, toFixedName(one)].includes(scenarioName));
+    return name === undefined ? undefined : this.#read(name);
+  }
+
+  #listNames(): string[] {
+    return listResourceNames(`scenarios/${this.#prefix}`).map((name) => `${this.#prefix}${name}`);
+  }
+
+  #read(name: string): Fields & { name: string } {
+    const file = path.join(getResourceFolder(), 'scenarios', `${name}.yaml`);
+    const entry = this.#entries.get(name) ?? { ...readYamlFile(file, this.#schema).value, name };
+    this.#entries.set(name, entry);
+    return entry;
+  }
 }
 
 /** Returns the name of the scenario that has an entry's fix. */

@@ -1,6 +1,6 @@
 /** The entries of the incident gallery: the format of `resources/scenarios/incidents/NAME.yaml`, and its loader. */
 import { z } from 'zod';
-import { commonEntrySchema, prose, readEntries, title, toFixedName, variantSchema } from './entry-parts.ts';
+import { commonEntrySchema, prose, EntryFolder, title, toFixedName, variantSchema } from './entry-parts.ts';
 
 /** The start of every scenario name in the gallery. */
 export const INCIDENT_PREFIX = 'incidents/';
@@ -40,21 +40,15 @@ export interface IncidentScenario {
   readonly isFixed: boolean;
 }
 
-/** Cached, because the files ship with the lab. */
-let entries: readonly IncidentEntry[] | undefined;
-
-/** Returns the entries, sorted by name. Throws `FileError` if a file is invalid. */
-export function listIncidentEntries(): readonly IncidentEntry[] {
-  entries ??= readEntries(INCIDENT_PREFIX, entrySchema).map((entry) => ({
-    ...entry,
-    fixedName: toFixedName(entry.name),
-  }));
-  return entries;
-}
+export const INCIDENT_FOLDER: EntryFolder<z.infer<typeof entrySchema>> = new EntryFolder(
+  INCIDENT_PREFIX,
+  entrySchema,
+);
 
 /** Returns the entry that a scenario name belongs to, or undefined if the name is not in the gallery. */
 export function findIncidentEntry(scenarioName: string): IncidentScenario | undefined {
-  if (!scenarioName.startsWith(INCIDENT_PREFIX)) return undefined;
-  const entry = listIncidentEntries().find(({ name, fixedName }) => [name, fixedName].includes(scenarioName));
-  return entry && { entry, isFixed: entry.fixedName === scenarioName };
+  const entry = INCIDENT_FOLDER.find(scenarioName);
+  return (
+    entry && { entry: { ...entry, fixedName: toFixedName(entry.name) }, isFixed: entry.name !== scenarioName }
+  );
 }

@@ -1,6 +1,6 @@
 /** The questions of _Why?_: the format of `resources/scenarios/why/NAME.yaml`, and its loader. */
 import { z } from 'zod';
-import { commonEntrySchema, noteSchema, prose, readEntries, title, toFixedName } from './entry-parts.ts';
+import { commonEntrySchema, noteSchema, prose, EntryFolder, title, toFixedName } from './entry-parts.ts';
 
 /** The start of the name of every question's scenario. */
 export const WHY_PREFIX = 'why/';
@@ -58,16 +58,7 @@ export interface WhyScenario {
   readonly fix: WhyEntry['fix'];
 }
 
-/** Cached, because the files ship with the lab. */
-let entries: readonly WhyEntry[] | undefined;
-
-/** Returns the questions by their `order`, Raft first. Throws `FileError` if a file is invalid. */
-export function listWhyEntries(): readonly WhyEntry[] {
-  entries ??= readEntries(WHY_PREFIX, whySchema).sort(
-    (a, b) => b.topic.localeCompare(a.topic) || a.order - b.order,
-  );
-  return entries;
-}
+export const WHY_FOLDER: EntryFolder<z.infer<typeof whySchema>> = new EntryFolder(WHY_PREFIX, whySchema);
 
 /** Returns the names of a question's scenarios. */
 export function listWhyScenarioNames({ name, fix }: WhyEntry): string[] {
@@ -76,7 +67,7 @@ export function listWhyScenarioNames({ name, fix }: WhyEntry): string[] {
 
 /** Returns the question that a scenario name belongs to, or undefined if there is none. */
 export function findWhyEntry(scenarioName: string): WhyScenario | undefined {
-  if (!scenarioName.startsWith(WHY_PREFIX)) return undefined;
-  const entry = listWhyEntries().find((one) => listWhyScenarioNames(one).includes(scenarioName));
-  return entry && { entry, fix: entry.name === scenarioName ? undefined : entry.fix };
+  const entry = WHY_FOLDER.find(scenarioName);
+  if (entry === undefined || !listWhyScenarioNames(entry).includes(scenarioName)) return undefined;
+  return { entry, fix: entry.name === scenarioName ? undefined : entry.fix };
 }

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
 import { callCli } from '../../support/call-cli.ts';

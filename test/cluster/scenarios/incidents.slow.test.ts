@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
-import { listIncidentEntries } from '../../../src-main/scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { isWholeRunExpectation } from '../../../src-main/scenarios/language/expectation.ts';
 import { loadBuiltInScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';

@@ -1,7 +1,8 @@
 /** Runs the scenarios of every question in the simulation. `npm run campaign -- why` uses more seeds and real processes. */
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { findWhyEntry, listWhyEntries } from '../../../src-main/scenarios/incidents/why-entry.ts';
+import { findWhyEntry } from '../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { TEST_SEED } from '../../support/seed.ts';
 import { SCENARIO_MS_MAX, ScenarioFolder } from '../harness/scenario-folder.ts';

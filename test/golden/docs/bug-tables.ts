@@ -3,7 +3,7 @@ import { PROTOCOLS, type ProtocolId } from '../../../src-main/consensus/protocol
 import { BUG_DESCRIPTIONS } from '../../../src-main/lab/content/bug-descriptions.ts';
 import { PLANTED_BUGS, type PlantedBug } from '../../../src-main/node/planted-bugs.ts';
 import { listApplicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
-import { listWhyEntries } from '../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { listPlantedBugScenarios, loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { listSimulatedBugs } from '../../../src-main/simulation/schedule/bias.ts';
 import { getProtocolName } from '../../../src-main/trace/model/protocols/protocols.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { EXERCISE_ACTIONS, checkpointSchema } from '../../../src-main/exercises/checkpoints.ts';
 import { exercisePackFileSchema } from '../../../src-main/exercises/course.ts';
 import { OBJECTIVES_MAX, exerciseFields } from '../../../src-main/exercises/exercise-fields.ts';
-import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { tourSchema } from '../../../src-main/lab/teaching/tour-file.ts';
 import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,8 +1,6 @@
 /** Generates the manual's table and sections on the incident gallery. */
-import {
-  listIncidentEntries,
-  type IncidentEntry,
-} from '../../../src-main/scenarios/incidents/incident-entry.ts';
+import type { IncidentEntry } from '../../../src-main/scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
+import { readProfile } from '../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions } from '../../../src-main/scenarios/options.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import type { TextFormat } from '../../../src-main/formats/model/exchange-formats.ts';

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { explainUnavailableExercise } from '../../../src-main/exercises/availability.ts';
-import { loadBuiltInExercise, parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

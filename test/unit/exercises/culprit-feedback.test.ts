@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { getTriggeringEventId } from '../../../src-main/exercises/faulty-event.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { NODE_DECISION_KINDS } from '../../../src-main/exercises/model/node-decisions.ts';

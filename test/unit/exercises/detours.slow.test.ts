@@ -1,8 +1,8 @@
 /** Tries each shipped exercise with a dropped message and with one action too many. */
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise-fields.ts';
-import { getExerciseSystem } from '../../../src-main/exercises/exercise-scenario.ts';
-import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
+import { getExerciseSystem } from '../../../src-main/exercises/exercise-system.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { toShuffled } from '../../../src-main/scenarios/performing/fault-step-runner.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';

@@ -1,6 +1,6 @@
 /** Tests the progress text that students see in the duel exercise. */
 import { expect, it } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { playSteps } from './exercise-fixtures.ts';
 
 it('waits for round 8, and never shows the encoded ballot 801', async () => {

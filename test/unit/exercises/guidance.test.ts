@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseCourse } from '../../../src-main/exercises/course.ts';
+import { loadBuiltInExercise, parseCourse } from '../../../src-main/exercises/course.ts';
 import type { Exercise } from '../../../src-main/exercises/exercise-fields.ts';
-import { loadBuiltInExercise, parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { buildExercise, objectiveYaml, recordEvents } from './exercise-fixtures.ts';
 

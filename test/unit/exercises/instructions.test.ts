@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { describeNextAction } from '../../../src-main/exercises/instructions.ts';
 import { buildExercise, objectiveYaml, playSteps } from './exercise-fixtures.ts';
 

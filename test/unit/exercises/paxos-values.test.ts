@@ -1,6 +1,7 @@
 /** Tests the exercises in which a Paxos proposer adopts a value, with other attempts than their files contain. */
 import { describe, expect, it } from 'vitest';
-import { loadBuiltInExercise, parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { readStoredExercises } from '../../released/exercise-copies.ts';
 import { playSteps, recordEvents } from './exercise-fixtures.ts';

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseExercise, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
 import { createRecordingAttemptRunner } from '../../../src-main/exercises/recorded-attempt.ts';
 import { FileError } from '../../../src-main/scenarios/text-file.ts';

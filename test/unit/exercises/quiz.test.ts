@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listBuiltInExercises, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { buildStudentResultRows } from '../../../src-main/exercises/model/result-rows.ts';
 import { getRightChoice, listFinalQuestions, shuffleChoices } from '../../../src-main/exercises/quiz.ts';

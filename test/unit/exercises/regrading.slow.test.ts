@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { ExerciseService } from '../../../src-main/lab/teaching/exercises.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { callCli } from '../../support/call-cli.ts';

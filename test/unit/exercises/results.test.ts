@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
 import { tallyAnswers } from '../../../src-main/exercises/model/answers.ts';
 import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
 import {

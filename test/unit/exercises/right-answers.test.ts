@@ -1,6 +1,7 @@
 /** Checks that playing each exercise's solution produces the answer that its explanation gives. */
 import { describe, expect, it } from 'vitest';
-import { listBuiltInExercises, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
 import { playSteps } from './exercise-fixtures.ts';
 

@@ -3,7 +3,8 @@
  * `quorum-lab exercise check all` does the same with more seeds.
  */
 import { describe, expect, it } from 'vitest';
-import { loadBuiltInExercise, listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
 import { sized } from '../../support/full-size.ts';
 import { playSteps } from './exercise-fixtures.ts';

@@ -2,12 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { formatDraft } from '../../../src-main/exercises/draft/format-draft.ts';
 import type { Exercise } from '../../../src-main/exercises/exercise-fields.ts';
-import {
-  getSolutionWithBonusSteps,
-  listBuiltInExercises,
-  loadBuiltInExercise,
-  parseExercise,
-} from '../../../src-main/exercises/exercise.ts';
+import { getSolutionWithBonusSteps, parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise } from '../../../src-main/exercises/course.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { planExerciseFromScenario } from '../../../src-main/lab/authoring/plan-exercise.ts';
 import { createScenario } from './draft/generated-runs.ts';
 import { judgeOtherTargets, listFaultSteps, playAndRead } from './generated-mistakes.ts';

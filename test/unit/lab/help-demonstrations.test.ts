@@ -1,7 +1,7 @@
 /** Searches for the questions of _Why?_, exercises, experiments and claims. The expected results are model-labelled. */
 import { describe, expect, it } from 'vitest';
 import { listScenarioSummaries } from '../../../src-main/lab/content/scenario-list.ts';
-import { listWhyEntries } from '../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { findOtherProtocol } from '../../../src-renderer/features/help/missing-subject.ts';
 import { findMissingSubject, searchHelp } from '../../../src-renderer/features/help/search-index.ts';
 import { findScenarioGroups, QUESTIONS } from '../../../src-renderer/features/runs/scenario-search.ts';

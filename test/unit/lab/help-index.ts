@@ -1,5 +1,5 @@
 /** The search index of Help, as the window builds it. */
-import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/catalogue/built-in-exercises.precomputed.ts';
 import { listDemonstrations } from '../../../src-main/lab/content/demonstrations.ts';
 import { listHelpPages, readHelpPage } from '../../../src-main/lab/content/help-pages.ts';
 import { indexHelp, isSearchable } from '../../../src-renderer/features/help/search-index.ts';

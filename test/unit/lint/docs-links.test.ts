@@ -4,7 +4,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { faultSchema } from '../../../src-main/api/index.ts';
 import { parseQuestionLink } from '../../../src-main/api/links.ts';
-import { listWhyEntries } from '../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { toHeadingAnchor, splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
 import { RULE_IDS, getRuleHelpAnchor } from '../../../src-main/explain/wording/verdicts.ts';
 

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseCourse } from '../../../src-main/exercises/course.ts';
-import { loadBuiltInExercise, parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise, parseCourse } from '../../../src-main/exercises/course.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
 import { FirstRuleBreakingEventFinder } from '../../../src-main/exercises/faulty-event.ts';
 import { runSimulatedAttempt, SOLUTION_SCRIPT_NAME } from '../../../src-main/exercises/scripted-attempt.ts';
 import { hashRevision } from '../../../src-main/exercises/identity/identify-exercise.ts';

@@ -1,6 +1,7 @@
 /** Tests the client timeout of a scenario (`patience`). */
 import { expect, it } from 'vitest';
-import { resolveProfileOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
+import { readProfile } from '../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions } from '../../../src-main/scenarios/options.ts';
 import { createInitialNodeIds } from '../../../src-main/scenarios/language/names.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';

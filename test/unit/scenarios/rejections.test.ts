@@ -1,7 +1,8 @@
 /** Tests what `refused` and `nodeDown.saying` match, and what the lab reports if they match nothing. */
 import { describe, expect, it } from 'vitest';
 import { createInitialNodeIds } from '../../../src-main/scenarios/language/names.ts';
-import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
+import { readProfile } from '../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions } from '../../../src-main/scenarios/options.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { simulateSteps } from './simulate-steps.ts';

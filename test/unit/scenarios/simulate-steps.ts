@@ -1,6 +1,7 @@
 /** Runs scenario steps in the simulation, without a trace file. */
 import { createInitialNodeIds } from '../../../src-main/scenarios/language/names.ts';
-import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
+import { readProfile } from '../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions } from '../../../src-main/scenarios/options.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';

@@ -4,7 +4,7 @@ import { planExperiment } from '../../../../src-main/experiments/what-if/plan-ex
 import { addRuleVerdicts } from '../../../../src-main/experiments/trials/rule-checks.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 import { layoutWhatIf } from '../../../../src-main/explain/summary-layout/what-if-table.ts';
-import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { answer } from './known-trials.ts';
 import { createModel, SLOW_TIMERS, writeScenario } from './models.ts';

@@ -14,7 +14,7 @@ import { searchShippedScenarios } from '../../../../src-main/lab/changed-rules/s
 import { addEndStates } from '../../../../src-main/lab/changed-rules/add-end-states.ts';
 import { presentHarm } from '../../../../src-main/lab/changed-rules/present-harm.ts';
 import { createScratchFolder } from '../../../../src-main/runtime/scratch.ts';
-import { listWhyEntries } from '../../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario, parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { runSchedule } from '../../../../src-main/simulation/run.ts';
 import { parseSchedule } from '../../../../src-main/simulation/schedule/read.ts';

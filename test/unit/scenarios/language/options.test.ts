@@ -8,9 +8,13 @@ import {
 import { RAFT_DEFAULTS } from '../../../../src-main/consensus/raft/options.ts';
 import { PROTOCOLS } from '../../../../src-main/consensus/protocols.ts';
 import { BUG_CHOICES } from '../../../../src-main/node/planted-bugs.ts';
-import { findOptionsProblem, applyOptionOverrides } from '../../../../src-main/scenarios/options.ts';
+import {
+  resolveProfileOptions,
+  findOptionsProblem,
+  applyOptionOverrides,
+} from '../../../../src-main/scenarios/options.ts';
 import { optionsSchema } from '../../../../src-main/scenarios/options-schema.ts';
-import { listProfiles, readProfile, resolveProfileOptions } from '../../../../src-main/scenarios/profile.ts';
+import { listProfiles, readProfile } from '../../../../src-main/scenarios/profile.ts';
 
 const paper = readProfile('raft-paper').options;
 

@@ -4,7 +4,8 @@ import { IncrementalRunChecker } from '../../../../src-main/checks/live/run-chec
 import { quoteValue } from '../../../../src-main/checks/model/replayed-values.ts';
 import { parseStoredForcedLoss } from '../../../../src-main/checks/model/replicated-log/forced-losses.ts';
 import { createInitialNodeIds } from '../../../../src-main/scenarios/language/names.ts';
-import { readProfile, resolveProfileOptions } from '../../../../src-main/scenarios/profile.ts';
+import { readProfile } from '../../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions } from '../../../../src-main/scenarios/options.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';

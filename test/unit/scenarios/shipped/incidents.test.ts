@@ -1,13 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { deepMerge } from '../../../../src-main/scenarios/deep-merge.ts';
-import { composeIncidentScenario } from '../../../../src-main/scenarios/incidents/compose-scenario.ts';
-import type { IncidentNote, IncidentVariant } from '../../../../src-main/scenarios/incidents/entry-parts.ts';
 import {
-  findIncidentEntry,
+  composeIncidentScenario,
+  stringifyScenario,
+} from '../../../../src-main/scenarios/incidents/compose-scenario.ts';
+import type { IncidentNote, IncidentVariant } from '../../../../src-main/scenarios/incidents/entry-parts.ts';
+import { findIncidentEntry } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import {
   listIncidentEntries,
-} from '../../../../src-main/scenarios/incidents/incident-entry.ts';
-import { listWhyEntries } from '../../../../src-main/scenarios/incidents/why-entry.ts';
+  listWhyEntries,
+} from '../../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario, parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { simulateSteps } from '../simulate-steps.ts';
 
@@ -22,7 +25,10 @@ describe('an entry of the gallery', () => {
     ...more,
   });
   const compose = (changes: Partial<IncidentVariant>) =>
-    parseScenario('composed', composeIncidentScenario({ entry: { ...entry, ...changes }, isFixed: false }));
+    parseScenario(
+      'composed',
+      stringifyScenario(composeIncidentScenario({ entry: { ...entry, ...changes }, isFixed: false })),
+    );
 
   it('has the steps and the bug of the shipped scenario that it names', () => {
     const { steps, bug, group } = loadBuiltInScenario(entry.name).scenario;

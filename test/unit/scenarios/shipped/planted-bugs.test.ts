@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { BUG_DESCRIPTIONS } from '../../../../src-main/lab/content/bug-descriptions.ts';
-import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import { listIncidentEntries } from '../../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { getResourceFolder } from '../../../../src-main/runtime/resources.ts';
 import {
   resolveClusterSetup,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listWhyEntries, listWhyScenarioNames } from '../../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyScenarioNames } from '../../../../src-main/scenarios/incidents/why-entry.ts';
+import { listWhyEntries } from '../../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
 import { loadBuiltInScenario } from '../../../../src-main/scenarios/scenario.ts';
 
 const entries = listWhyEntries();
