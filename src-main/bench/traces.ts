@@ -11,7 +11,7 @@ import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { TraceVerifier } from '../trace-tasks/verification.ts';
 import { createSeededRandom } from '../node/random.ts';
 import { generateLongSchedule, runLongSchedule } from '../simulation/long-run.ts';
-import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from './simulated-spools.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { createRunHeader } from '../scenarios/header.ts';

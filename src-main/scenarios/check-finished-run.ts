@@ -14,7 +14,6 @@ import {
   toRunVerdict,
   type RunVerdict,
 } from '../checks/model/run-verdict.ts';
-import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { AckTimesAndElectionTerms, DiskAuditResult } from '../checks/disks/audit-messages.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { checkTraceFile } from '../trace-tasks/check-trace-file.ts';
@@ -35,14 +34,13 @@ export async function checkFinishedRun(
   info: TraceInfo,
   live: LiveVerdict | undefined,
   reaper: ChildProcessReaper,
-  onProgress: (progress: CheckProgress) => void = () => undefined,
 ): Promise<RunVerdict> {
   if (live !== undefined) {
     const rules = live.rules.map((status) => toRuleVerdict(status));
     const verdict = combineRuleVerdicts(rules, info);
     if (verdict.ok && info.gaps === 0) return verdict;
   }
-  return toRunVerdict(await checkTraceFile(traceFile, reaper, { onProgress }));
+  return toRunVerdict(await checkTraceFile(traceFile, reaper));
 }
 
 /** Adds what the comparison of the disks found. Those findings are not in the trace yet. */

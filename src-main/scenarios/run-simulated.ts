@@ -9,17 +9,13 @@ import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
 import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
+import { TraceRuleChecker } from '../checks/trace/trace-rule-checker.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
-import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import { WorkKeptError } from '../runtime/finished-work.ts';
-import type { MultiGroupSimulation } from '../simulation/groups/multi-group-simulation.ts';
-import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
+import { SimulatedTraceWriter } from '../simulation/simulated-trace-writer.ts';
 import { storeGroupOverview } from '../trace/group-rows.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import type { GroupOverview } from '../trace/model/groups.ts';
-import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
-import { TraceRecording } from '../trace/recorder/recording.ts';
-import { RUN_FOLDERS } from '../trace/run-files.ts';
 import { countWriteLosses, type WriteLosses } from './check-finished-run.ts';
 import { addViolations, checkGroups, chooseGroupToOpen } from './check-groups.ts';
 import { sumGroupTotals, type GroupTotals } from './group-totals.ts';
@@ -30,16 +26,16 @@ import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from './virtual-run.ts';
 
-/** Progress of the work that follows the last step: writing the trace and checking it. */
+/** Progress of the work that follows the last step: indexing the trace and checking it. */
 export interface TraceFinalizationProgress {
-  readonly phase: TraceBuildProgress['phase'] | CheckProgress['phase'];
+  readonly phase: 'indexing' | CheckProgress['phase'];
   /** The fraction of the phase that is done, if known. */
   readonly share?: number;
 }
 
 export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
-  'scenario' | 'source' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal' | 'onChecked'
+  'scenario' | 'source' | 'header' | 'options' | 'bug' | 'traceFile' | 'signal' | 'onChecked'
 > &
   Pick<VirtualTimeScenarioPlan, 'forMs' | 'forks' | 'onSimulated' | 'onStep' | 'onClusterEvent'> & {
     /**
@@ -59,6 +55,8 @@ export interface SimulatedTrace {
   readonly scenario: Scenario;
   readonly performed: StepsOutcome;
   readonly cluster: VirtualTimeScenarioRun['cluster'];
+  /** Has received all events of the trace. */
+  readonly rules: TraceRuleChecker;
   /** Set for a run with many Raft groups. */
   readonly totals?: GroupTotals | undefined;
 }
@@ -79,14 +77,14 @@ export async function runSimulatedScenario(
  * @param place Set `traceFile` to keep the trace. A caller that may be killed sets `scratch`, the folder's parent.
  */
 export async function withSimulatedTrace<Result>(
-  run: Omit<SimulatedRunOptions, 'folder' | 'traceFile'>,
+  run: Omit<SimulatedRunOptions, 'traceFile'>,
   use: (recorded: SimulatedTrace) => Promise<Result>,
   place: { readonly traceFile?: string | undefined; readonly scratch?: string | undefined } = {},
 ): Promise<Result> {
   const { folder, remove } = createScratchFolder('simulation', place.scratch);
   try {
     const traceFile = place.traceFile ?? path.join(folder, 'run.qlab');
-    return await use(await recordSimulatedScenario({ ...run, folder, traceFile }));
+    return await use(await recordSimulatedScenario({ ...run, traceFile }));
   } finally {
     remove();
   }
@@ -97,100 +95,93 @@ export async function withSimulatedTrace<Result>(
  * a fork is invalid.
  */
 export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise<SimulatedTrace> {
-  const spoolFolder = path.join(run.folder, RUN_FOLDERS.spool);
-  try {
-    const first = await simulate(run, spoolFolder, true);
-    const { cluster, scenario, performed, reason } = first;
-    const opened = cluster.groups && (await openGroup(run, first, cluster.groups));
-    const { folder, events } = opened?.pass ?? first;
-    const { traceFile } = run;
-    const nodes = opened?.overview.groups[opened.overview.selected]?.members ?? run.header.nodes;
-    const recording = TraceRecording.make(
-      traceFile,
-      folder,
-      { ...run.header, nodes: [...nodes] },
-      {
-        onProgress: (made) =>
-          run.onProgress?.(
-            made.phase === 'writing' ? { phase: made.phase, share: made.events / events } : made,
-          ),
-      },
-    );
-    await recording.close('complete', reason).catch((error: unknown) => {
-      if (opened && error instanceof WorkKeptError) storeGroupOverview(error.keptFile, opened.overview);
-      throw error;
-    });
-    if (opened) storeGroupOverview(traceFile, opened.overview);
-    return { traceFile, scenario, performed, cluster, totals: opened?.totals };
-  } finally {
-    tryRemoveFolder(spoolFolder);
+  mkdirSync(path.dirname(run.traceFile), { recursive: true });
+  await using first = await simulate(run, true);
+  const { cluster, scenario, performed } = first;
+  const recorded = { traceFile: run.traceFile, scenario, performed, cluster, rules: first.rules };
+  if (cluster.groups === undefined) {
+    await finishTrace(run, first);
+    return recorded;
   }
+  const checks = checkGroups(cluster.groups);
+  let overview = addViolations(cluster.groups.getOverview(run.group ?? 0), checks);
+  await finishTrace(run, first, overview);
+  const group = run.group ?? chooseGroupToOpen(overview, checks);
+  // To record another group, the run is simulated again. An interrupted run cannot be repeated, so it keeps its trace.
+  const isInterrupted = (): boolean => run.signal?.aborted === true;
+  if (group !== overview.selected && !isInterrupted()) {
+    await using second = await simulate(
+      { ...run, group, onStep: undefined, onClusterEvent: undefined },
+      false,
+    );
+    if (second.cluster.hash === cluster.hash) {
+      overview = { ...overview, selected: group };
+      recorded.rules = second.rules;
+      await finishTrace(run, second, overview);
+    } else if (!isInterrupted()) throw new Error(`The run could not be repeated to record range ${group}.`);
+  }
+  return { ...recorded, totals: sumGroupTotals(cluster.groups, overview, checks) };
 }
 
-/** One simulation of a scenario, whose events are in the spools in `folder`. */
+/** One simulation of a scenario. Disposing of it removes its trace, unless that is finished. */
 type SimulationPass = Awaited<ReturnType<VirtualTimeScenarioRun['perform']>> &
-  Pick<SimulatedTrace, 'cluster'> & { readonly folder: string; readonly events: number };
+  Pick<SimulatedTrace, 'cluster' | 'rules'> &
+  AsyncDisposable & { readonly trace: SimulatedTraceWriter };
 
-async function simulate(
-  run: SimulatedRunOptions,
-  folder: string,
-  checksGroups: boolean,
-): Promise<SimulationPass> {
-  mkdirSync(folder, { recursive: true });
-  const spools = new SimulatedEventSpoolWriter(folder);
+async function simulate(run: SimulatedRunOptions, checksGroups: boolean): Promise<SimulationPass> {
   const { header, scenario } = run;
   // The header of a group's trace lists only the members of that group.
   const nodes =
     scenario.cluster.groups === undefined ? header.nodes : createInitialNodeIds(scenario.cluster.nodes);
-  const plan = { ...run, nodes, seed: header.seed, protocol: parseProtocolId(header.protocol), checksGroups };
-  let events = 0;
-  const staged = new VirtualTimeScenarioRun(plan, (event) => {
-    events++;
-    spools.take(event);
+  const onSimulated = (atNs: number): void => {
+    trace.throwIfFailed();
+    run.onSimulated?.(atNs);
+  };
+  const protocol = parseProtocolId(header.protocol);
+  const plan = { ...run, nodes, seed: header.seed, protocol, checksGroups, onSimulated };
+  const staged = new VirtualTimeScenarioRun(plan, (event, payload) => {
+    trace.add(event, payload);
     run.onEvent?.(event);
   });
-  const outcome = await staged.perform().finally(() => spools.close());
-  return { ...outcome, cluster: staged.cluster, folder, events };
+  const { cluster } = staged;
+  const members = cluster.groupMembers?.[run.group ?? 0] ?? header.nodes;
+  await using owned = new AsyncDisposableStack();
+  const trace = owned.use(new SimulatedTraceWriter(run.traceFile, { ...header, nodes: [...members] }));
+  const rules = new TraceRuleChecker(trace.database);
+  trace.onWritten = (events) => events.forEach((event) => rules.feed(event));
+  const outcome = await staged.perform();
+  return Object.assign(owned.move(), { ...outcome, cluster, rules, trace });
 }
 
-/**
- * Checks all groups and selects one. If the first pass recorded another group, the run is simulated again. An
- * interrupted run cannot be repeated, so it keeps the group that was recorded.
- */
-async function openGroup(
-  run: SimulatedRunOptions,
-  first: SimulationPass,
-  simulation: MultiGroupSimulation,
-): Promise<{ pass: SimulationPass; overview: GroupOverview; totals: GroupTotals }> {
-  const checks = checkGroups(simulation);
-  const recorded = addViolations(simulation.getOverview(run.group ?? 0), checks);
-  const group = run.group ?? chooseGroupToOpen(recorded, checks);
-  const isInterrupted = (): boolean => run.signal?.aborted === true;
-  let [pass, overview] = [first, recorded];
-  if (group !== recorded.selected && !isInterrupted()) {
-    const second = await simulate(
-      { ...run, group, onStep: undefined, onClusterEvent: undefined },
-      path.join(first.folder, 'selected'),
-      false,
-    );
-    if (second.cluster.hash === first.cluster.hash)
-      [pass, overview] = [second, { ...recorded, selected: group }];
-    else if (!isInterrupted()) throw new Error(`The run could not be repeated to record range ${group}.`);
-  }
-  return { pass, overview, totals: sumGroupTotals(simulation, overview, checks) };
+async function finishTrace(
+  { traceFile, onProgress }: SimulatedRunOptions,
+  { trace, reason }: SimulationPass,
+  overview?: GroupOverview,
+): Promise<void> {
+  onProgress?.({ phase: 'indexing' });
+  await trace.finish(reason).catch((error: unknown) => {
+    if (overview && error instanceof WorkKeptError) storeGroupOverview(error.keptFile, overview);
+    throw error;
+  });
+  if (overview) storeGroupOverview(traceFile, overview);
 }
 
 /** Counts the lost writes of a run with one group as its evaluation does, but without starting any process. */
-export async function countSimulatedLosses({ traceFile, cluster }: SimulatedTrace): Promise<WriteLosses> {
-  const check = await checkTrace(traceFile);
+export async function countSimulatedLosses({
+  traceFile,
+  cluster,
+  rules,
+}: SimulatedTrace): Promise<WriteLosses> {
+  const check = await checkTrace(traceFile, { fed: rules });
   return countWriteLosses(auditDisks(traceFile, cluster.readDisks()), toRunVerdict(check), check);
 }
 
-export function evaluateSimulatedRun(
+export async function evaluateSimulatedRun(
   run: SimulatedTrace & Pick<ScenarioRunOptions, 'onChecked'> & { readonly check?: TraceCheckResult },
-  onChecking?: (progress: CheckProgress) => void,
+  onChecking: (progress: CheckProgress) => void = () => undefined,
 ): Promise<ScenarioResult> {
-  const { traceFile, scenario, cluster, totals, check, onChecked } = run;
+  const { traceFile, scenario, cluster, totals, onChecked } = run;
+  const check = run.check ?? (await checkTrace(traceFile, { fed: run.rules, tell: onChecking }));
   const { faults: named, ...performed } = run.performed;
   return evaluateScenario(
     {
@@ -199,7 +190,6 @@ export function evaluateSimulatedRun(
       engine: 'simulation',
       named,
       check,
-      onChecking,
       onChecked,
       cluster: totals,
       ...performed,

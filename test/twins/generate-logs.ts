@@ -4,7 +4,7 @@ import { Random } from './random.ts';
 const START_MS = Date.UTC(2026, 2, 9, 7);
 
 /** Returns the text of each server's log by the server's name. */
-export function generateLogs(seed: number): Map<string, string> {
+export function generateLogs(seed: number, failovers?: number): Map<string, string> {
   const random = new Random(seed);
   const domain = '.control-plane'.repeat(random.integer(1, 8));
   const names = Array.from({ length: random.pick([3, 5, 19]) }, (_, at) => `etcd-${at + 1}${domain}`);
@@ -48,7 +48,7 @@ export function generateLogs(seed: number): Map<string, string> {
   let leader = random.pick(names);
   nowMs += random.integer(1_000, 2_000);
   elect(leader, names);
-  for (let left = random.integer(2, 6); left > 0; left--) {
+  for (let left = failovers ?? random.integer(2, 6); left > 0; left--) {
     const lost = leader;
     const others = names.filter((name) => name !== lost);
     const hasCrashed = left === 1 || random.pick([true, false]);

@@ -51,6 +51,8 @@ export function auditDiskFolders(traceFile: string, disks: readonly string[]): D
 export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): DiskAuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
+    // Outside a transaction, each of the many small reads would lock and unlock the file.
+    trace.exec('BEGIN');
     const isWhole = getDiscardedRangeEndNs(trace) === 0;
     const { entry } = getVocabulary(readProtocol(trace));
     const forcedAt = readForcedChanges(trace).map(({ atNs }) => atNs);

@@ -1,7 +1,7 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
 import { formatUtcTimestamp } from '../../text/utc-time.ts';
 import { formatEventTimestamp } from '../../text/time-format.ts';
-import { createInvariantChecker, type InvariantChecker } from '../model/checks.ts';
+import type { InvariantChecker } from '../model/checks.ts';
 import { UNKNOWN_ROLLBACK, type ForcedCluster } from '../model/forced-clusters.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';
@@ -28,11 +28,11 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { queryFindings, queryChangedRules } from '../../trace/reader/queries/overview.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { readEventsOfKinds } from '../../trace/reader/rows.ts';
+import { readAllEvents } from '../../trace/reader/rows.ts';
 import { readAnswers, readCitedKey, readContradictionEvidence, readEvidence } from './evidence.ts';
 import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
-import { readProtocolSettings } from './run-options.ts';
+import { TraceRuleChecker } from './trace-rule-checker.ts';
 import { readRecordedVerdicts } from './recorded-verdicts.ts';
 import { readRunSystem } from '../../trace/model/coverage/run-system.ts';
 import { readGroupTally } from '../../trace/reader/read-groups.ts';
@@ -50,6 +50,8 @@ interface CheckOptions {
   readonly asked?: ModelOptions;
   /** Receives progress a few times per second. */
   readonly tell?: (progress: CheckProgress) => void;
+  /** Has received all events while the trace was written, so that they need not be read again. */
+  readonly fed?: TraceRuleChecker | undefined;
 }
 
 interface TraceContents extends Omit<TraceCheckResult, 'linearizability' | 'ms'> {
@@ -78,11 +80,17 @@ const PROGRESS_MS = 200;
  */
 export async function checkTrace(
   file: string,
-  { foreign = false, limits = DEFAULT_SEARCH_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
+  {
+    foreign = false,
+    limits = DEFAULT_SEARCH_LIMITS,
+    asked = {},
+    tell = () => undefined,
+    fed,
+  }: CheckOptions = {},
 ): Promise<TraceCheckResult> {
   const startedMs = performance.now();
   const { clients, recorded, explainAnswers, ...read } = withTrace(file, foreign, (trace) =>
-    readTrace(trace, tell),
+    readTrace(trace, tell, fed),
   );
   const search =
     'verdict' in clients
@@ -142,7 +150,11 @@ function withTrace<T>(file: string, foreign: boolean, read: (trace: TraceConnect
   }
 }
 
-function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => void): TraceContents {
+function readTrace(
+  trace: TraceConnection,
+  tell: (progress: CheckProgress) => void,
+  fed: TraceRuleChecker | undefined,
+): TraceContents {
   const { database, protocol, coverage } = trace;
   const system = readRunSystem(readRunJsonColumn(database, 'versions'));
   const run = database
@@ -168,7 +180,10 @@ function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => vo
     recorded,
   };
   if (getDiscardedRangeEndNs(database) === 0) {
-    const { forcedClusters, outside, ...checked } = checkInvariants(trace, run.untilNs, tell);
+    const { forcedClusters, outside, ...checked } = finishRules(
+      trace,
+      fed ?? feedRules(trace, run.untilNs, tell),
+    );
     const clients =
       system === undefined ? clientsOf(database, forcedClusters) : readOperations(database, [], outside);
     return { ...common, ...checked, clients, isToldLive: false };
@@ -235,24 +250,28 @@ function notJudged(reason: string | null): LinearizabilityVerdict {
   return { ...nothing, verdict: 'unknown', reason, witness: verifyWitnessOrder(keyValueModel, []) };
 }
 
-function checkInvariants(
+function feedRules(
   trace: TraceConnection,
   untilNs: Nanoseconds,
   tell: (progress: CheckProgress) => void,
-): Pick<TraceContents, 'rules' | 'events' | 'staleness' | 'explainAnswers'> &
-  Pick<InvariantChecker, 'forcedClusters' | 'outside'> {
-  const { database } = trace;
-  const checks = createInvariantChecker({
-    facts: readProtocolSettings(database),
-  });
-  let events = 0;
+): TraceRuleChecker {
+  const rules = new TraceRuleChecker(trace.database);
   let reportedMs = performance.now();
-  for (const event of readEventsOfKinds(database, checks.kinds)) {
-    checks.feed(toDisplayNames(event, trace.displayNames));
-    if (++events % EVENTS_PER_CLOCK_CHECK !== 0 || performance.now() - reportedMs < PROGRESS_MS) continue;
+  for (const event of readAllEvents(trace.database, rules.checks.kinds)) {
+    rules.feed(toDisplayNames(event, trace.displayNames));
+    if (rules.events % EVENTS_PER_CLOCK_CHECK !== 0 || performance.now() - reportedMs < PROGRESS_MS) continue;
     reportedMs = performance.now();
     tell({ phase: 'rules', share: Math.min(1, event.atNs / Math.max(untilNs, 1)) });
   }
+  return rules;
+}
+
+function finishRules(
+  trace: TraceConnection,
+  { checks, events }: TraceRuleChecker,
+): Pick<TraceContents, 'rules' | 'events' | 'staleness' | 'explainAnswers'> &
+  Pick<InvariantChecker, 'forcedClusters' | 'outside'> {
+  const { database } = trace;
   // Read the end time from the trace, because the checker may not have seen the run's last event if no rule
   // inspects its kind.
   checks.finish(database.prepare('SELECT max(at_ns) FROM event').pluck().get() as number);

@@ -24,7 +24,6 @@ export class ShutdownProgressReporter {
 }
 
 const PHASES: Readonly<Record<TraceFinalizationProgress['phase'], string>> = {
-  writing: 'Writing the trace',
   indexing: 'Indexing the trace',
   rules: 'Checking the rules',
   orders: 'Checking linearizability',

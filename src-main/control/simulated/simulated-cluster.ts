@@ -40,6 +40,7 @@ import {
 import type {
   EventId,
   FaultId,
+  EventPayload,
   Nanoseconds,
   SimulatedScenarioSettings,
   TraceEvent,
@@ -76,7 +77,7 @@ interface SimulatedClusterConfig {
 
 interface SimulatedClusterCallbacks {
   /** With many groups, this receives only what the lab does to the whole cluster. */
-  event(event: TraceEvent): void;
+  event(event: TraceEvent, payload: EventPayload): void;
   /** Called when a caller that is waiting on the simulated cluster can continue. */
   woken(): void;
   /** Called when a node fails, for example on a violated invariant. */
@@ -99,7 +100,7 @@ export class SimulatedCluster implements ControllableCluster {
 
   constructor(plan: SimulatedClusterConfig, events: SimulatedClusterCallbacks) {
     const schedule = scheduleOf(plan);
-    const listener = toJournalListener((event) => events.event(event));
+    const listener = toJournalListener((event, payload) => events.event(event, payload));
     const failed = (node: NodeId, error: unknown): void => events.failed(node, error);
     if (plan.groups === undefined) this.#simulation = new Simulation(schedule, listener, failed, plan.zones);
     else {

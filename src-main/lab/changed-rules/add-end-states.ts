@@ -17,7 +17,7 @@ export async function addEndStates(harm: Harm | null, scratch: string): Promise<
     const file = path.join(mkdtempSync(path.join(scratch, 'run-')), 'run.qlab');
     const { header, schedule } = planRunFile(run.file);
     if (schedule === undefined) await recordSimulatedScenario(planFromHeader({ header, file }, header.title));
-    else await writeSimulatedTrace(schedule, file, header, path.dirname(file));
+    else await writeSimulatedTrace(schedule, file, header);
     const end = await withTraceQueries(file, { foreign: false }, (ask) => loadEndState(ask, atNs));
     return { ...run, end: { ...end, harm: run === harm.changed ? run.outcome : null, outcome: run.outcome } };
   };

@@ -41,7 +41,6 @@ export async function previewScenario(
   const recorded = await recordSimulatedScenario({
     ...run,
     source,
-    folder,
     traceFile,
     onEvent: () => events++,
     onSimulated: () => {
@@ -51,7 +50,7 @@ export async function previewScenario(
     onStep: (step, fromMs, toMs) =>
       steps.get(step)?.spans.push({ fromNs: Math.round(fromMs * 1e6), toNs: Math.round(toMs * 1e6) }),
   });
-  const check = await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS });
+  const check = await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS, fed: recorded.rules });
   const result = await evaluateSimulatedRun({ ...recorded, check });
   const { failure, expectations, violations } = result;
   const optionHint = await findRestartHint(run, result);

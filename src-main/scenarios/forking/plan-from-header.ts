@@ -1,4 +1,3 @@
-import path from 'node:path';
 import { getProtocol } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -24,7 +23,6 @@ export function planFromHeader(
     scenario: replacePlantedBug(readStoredScenario(source, header.scenario ?? ''), bug ?? 'none'),
     options: getProtocol(header.protocol).options.resolve(recorded),
     header,
-    folder: path.dirname(file),
     traceFile: file,
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),

@@ -1,5 +1,4 @@
 /** Simulates a run from the start. This runs in a child process because it can take minutes. */
-import path from 'node:path';
 import type { Schedule } from '../../simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -36,7 +35,7 @@ export async function simulateFromStart(
 ): Promise<ScenarioResult | null> {
   const { schedule, group, header, file } = request;
   if (schedule !== undefined) {
-    await writeSimulatedTrace(schedule, file, header, path.dirname(file));
+    await writeSimulatedTrace(schedule, file, header);
     return null;
   }
   const plan = planFromHeader(request, header.title);

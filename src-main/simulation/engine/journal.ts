@@ -16,14 +16,18 @@ import type { VirtualTimeline } from './timeline.ts';
  */
 export type JournalListener = (payload: EventPayload, head: EventHeader) => void;
 
+/** Receives a complete event, and its payload without the header. */
+export type SimulatedEventListener = (event: TraceEvent, payload: EventPayload) => void;
+
 /** Adapts a listener that takes complete events. */
-export function toJournalListener(take: (event: TraceEvent) => void): JournalListener {
+export function toJournalListener(take: SimulatedEventListener): JournalListener {
   // Listing the header's fields is faster than spreading both objects.
   return (payload, { source, incarnation, seq, atNs, step, cause }) =>
     take(
       cause === undefined
         ? { source, incarnation, seq, atNs, step, ...payload }
         : { source, incarnation, seq, atNs, step, cause, ...payload },
+      payload,
     );
 }
 

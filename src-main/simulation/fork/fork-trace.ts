@@ -2,7 +2,6 @@
  * Forks a simulated run: replays it up to the fork point, continues with the changes, and writes the whole
  * run as a trace.
  */
-import path from 'node:path';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { writeSimulatedTrace } from '../write-trace.ts';
 import type { SimulationForkResult, SimulationForkRequest } from './fork-request.ts';
@@ -16,7 +15,7 @@ import { assertSamePrefix } from './same-prefix.ts';
  */
 export async function forkTrace(request: SimulationForkRequest): Promise<SimulationForkResult> {
   const { traceFile, atNs, schedule, header, file } = request;
-  const { finding, events, endedNs } = await writeSimulatedTrace(schedule, file, header, path.dirname(file));
+  const { finding, events, endedNs } = await writeSimulatedTrace(schedule, file, header);
   const same = assertSamePrefix(traceFile, file, atNs);
   if (endedNs <= atNs) {
     const why = finding === undefined ? 'its schedule ended' : `it violated ${finding.rule}`;

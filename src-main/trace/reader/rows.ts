@@ -1,7 +1,7 @@
 /** Reads rows from a trace and converts them to the model's types. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
-import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
+import type { EventId, EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
 import { STATE_CHANGING_EVENT_KINDS } from '../model/state/reducer.ts';
 import type { ClusterState } from '../model/state/state.ts';
@@ -45,13 +45,26 @@ const KINDS: ReadonlySet<unknown> = new Set(EVENT_KINDS);
  * @throws If the row does not contain an event of a known kind.
  */
 export function parseEventRow(row: EventRow): TraceEvent {
-  const { source, incarnation, seq, at_ns: atNs, step, cause } = row;
-  const event = parsed(row.body);
-  if (typeof event !== 'object' || event === null || !('kind' in event) || !KINDS.has(event.kind)) {
+  return toEvent([row.source, row.incarnation, row.seq, row.at_ns, row.step, row.cause, row.body]);
+}
+
+/** The values of {@link EVENT_COLUMNS}. The driver builds an array in half the time that it needs for an object. */
+type EventValues = [string, number, number, Nanoseconds, number, EventId | null, string];
+
+function toEvent([source, incarnation, seq, atNs, step, cause, body]: EventValues): TraceEvent {
+  const event = parsed(body) as
+    | { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] }
+    | null
+    | undefined;
+  if (typeof event !== 'object' || event === null || !KINDS.has(event.kind)) {
     throw new Error(`event ${source}/${incarnation}/${seq} is damaged; copy the trace again from its source`);
   }
-  Object.assign(event, { source, incarnation, seq, atNs, step });
-  if (cause !== null) Object.assign(event, { cause });
+  event.source = source;
+  event.incarnation = incarnation;
+  event.seq = seq;
+  event.atNs = atNs;
+  event.step = step;
+  if (cause !== null) event.cause = cause;
   return event as TraceEvent;
 }
 
@@ -80,16 +93,25 @@ export function* readStateChangingEvents(
       WHERE at_ns >= ? AND at_ns <= ? AND kind IN (${list})
         AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${ORDER_BY_TIME}`,
     )
+    .raw()
     .iterate(after.atNs, toNs, after.atNs, after.source, after.incarnation, after.seq);
-  for (const row of rows) yield parseEventRow(row as EventRow);
+  for (const row of rows) yield toEvent(row as EventValues);
 }
 
-/** Yields every event in order, holding only one row in memory at a time. */
-export function* readAllEvents(database: SqliteDatabase): Generator<TraceEvent> {
+/**
+ * Yields all events in order, or all of the given kinds, holding only one row in memory at a time. For rare kinds,
+ * {@link readEventsOfKinds} is faster.
+ */
+export function* readAllEvents(
+  database: SqliteDatabase,
+  kinds?: ReadonlySet<EventKind>,
+): Generator<TraceEvent> {
+  const filter = kinds === undefined ? '' : `WHERE kind IN (${[...kinds].map(() => '?').join(', ')})`;
   const rows = database
-    .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${ORDER_BY_TIME}`)
-    .iterate();
-  for (const row of rows) yield parseEventRow(row as EventRow);
+    .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${filter} ${ORDER_BY_TIME}`)
+    .raw()
+    .iterate(...(kinds ?? []));
+  for (const row of rows) yield toEvent(row as EventValues);
 }
 
 /** Yields the events of the given kinds, in order. */
@@ -105,8 +127,9 @@ export function* readEventsOfKinds(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
       WHERE kind IN (${marks}) AND at_ns >= ? AND at_ns < ? ${ORDER_BY_TIME}`,
     )
+    .raw()
     .iterate(...kinds, fromNs, toNs);
-  for (const row of rows) yield parseEventRow(row as EventRow);
+  for (const row of rows) yield toEvent(row as EventValues);
 }
 
 /** Reads up to `limit` elections in order, starting with the one numbered `first`. */

@@ -93,6 +93,7 @@ export class DerivedTables {
    * @param newestNs The time of the latest recorded event.
    */
   flush(newestNs: Nanoseconds): void {
+    this.#entries.flush();
     this.messages.flush(newestNs);
     this.operations.flush();
     this.#density.flush();

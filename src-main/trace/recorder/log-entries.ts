@@ -5,6 +5,7 @@ import type { LogTermRange } from '../model/state/state.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import { BatchedInsert } from './batched-insert.ts';
 
 interface StoredRange {
   key: number;
@@ -38,6 +39,8 @@ const LOG_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
  */
 const SLICE_NS = 20_000_000_000;
 
+const COLUMNS = ['node', 'first', 'last', 'term', 'ballot', 'hash', 'from_ns', 'to_ns', 'commands'];
+
 export class EntryTableWriter {
   readonly #database: SqliteDatabase;
   readonly #lastIndex = new Map<NodeId, LogIndex>();
@@ -45,7 +48,8 @@ export class EntryTableWriter {
   readonly #newestNs = new Map<NodeId, Nanoseconds>();
   /** True if one of a node's events arrived out of order. */
   #stale = false;
-  readonly #insert: SqliteStatement;
+  /** Flush it before reading the table. */
+  readonly #insert: BatchedInsert;
   readonly #from: SqliteStatement;
   readonly #upTo: SqliteStatement;
   readonly #held: SqliteStatement;
@@ -56,9 +60,7 @@ export class EntryTableWriter {
   /** Resumes from the rows that an earlier recorder left in the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
-    this.#insert = database.prepare(
-      'INSERT INTO entry (node, first, last, term, ballot, hash, from_ns, to_ns, commands) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
-    );
+    this.#insert = new BatchedInsert(database, 'entry', COLUMNS);
     this.#from = database.prepare(
       `SELECT key, first, last, term, ballot, hash, from_ns, commands FROM entry INDEXED BY entry_open
       WHERE node = ? AND last >= ? AND to_ns IS NULL
@@ -127,11 +129,16 @@ export class EntryTableWriter {
     }
   }
 
+  flush(): void {
+    this.#insert.flush();
+  }
+
   /**
    * If an event arrived out of order, rebuilds the table before the trace is closed. The rebuild needs every
    * event, so it is skipped if any have been discarded.
    */
   finish(): void {
+    this.flush();
     if (this.#stale && getDiscardedRangeEndNs(this.#database) === 0) this.rewrite();
   }
 
@@ -145,6 +152,7 @@ export class EntryTableWriter {
       const events = [...readEventsOfKinds(this.#database, LOG_KINDS, fromNs, fromNs + SLICE_NS)];
       for (const event of events) this.feed(event as LogEvent);
     }
+    this.flush();
     this.#stale = false;
   }
 
@@ -152,7 +160,7 @@ export class EntryTableWriter {
     const { source, first, last, term, hash, atNs, entries } = event;
     this.#cut(source, first, atNs);
     const commands = entries === undefined ? null : JSON.stringify(entries.map((entry) => entry.data));
-    this.#insert.run(source, first, last, term, null, hash, atNs, null, commands);
+    this.#insert.add(source, first, last, term, null, hash, atNs, null, commands);
     this.#lastIndex.set(source, last);
   }
 
@@ -165,6 +173,7 @@ export class EntryTableWriter {
     if (log.some(({ ballot }) => ballot !== undefined)) return this.#startWithHoles(event);
     this.#cut(source, lastIndex + 1, atNs);
     this.#compact(source, log[0] === undefined ? (snapshot?.index ?? 0) : log[0].first - 1, atNs);
+    this.flush();
     const held = this.#held.get(source) as { first: number | null; last: number | null };
     const heldFirst = held.first ?? Infinity;
     const heldLast = held.last ?? 0;
@@ -176,7 +185,7 @@ export class EntryTableWriter {
   }
 
   #found(node: NodeId, first: LogIndex, last: LogIndex, term: Term, atNs: Nanoseconds): void {
-    if (first <= last) this.#insert.run(node, first, last, term, null, null, atNs, null, null);
+    if (first <= last) this.#insert.add(node, first, last, term, null, null, atNs, null, null);
   }
 
   /**
@@ -217,7 +226,7 @@ export class EntryTableWriter {
     }
     const commands =
       entries === undefined ? null : JSON.stringify(entries.slice(from - first).map(({ data }) => data));
-    if (from <= last) this.#insert.run(node, from, last, term, ballot, null, atNs, null, commands);
+    if (from <= last) this.#insert.add(node, from, last, term, ballot, null, atNs, null, commands);
     this.#lastIndex.set(node, Math.max(last, lastIndex));
   }
 
@@ -231,6 +240,7 @@ export class EntryTableWriter {
    * order.
    */
   #overlapping(node: NodeId, first: LogIndex, last: LogIndex): StoredRange[] {
+    this.flush();
     const ranges = this.#from.all(node, first, node, first) as StoredRange[];
     return ranges.filter((range) => range.first <= last).sort((a, b) => a.first - b.first);
   }
@@ -248,14 +258,14 @@ export class EntryTableWriter {
       this.#end.run(atNs, key);
       return;
     }
-    this.#insert.run(node, first, last, term, ballot, null, fromNs, atNs, part(first, last));
+    this.#insert.add(node, first, last, term, ballot, null, fromNs, atNs, part(first, last));
     if (first === range.first) {
       this.#startLater.run(last + 1, part(last + 1, range.last), key);
       return;
     }
     if (last < range.last) {
       const behind = part(last + 1, range.last);
-      this.#insert.run(node, last + 1, range.last, term, ballot, hash, fromNs, null, behind);
+      this.#insert.add(node, last + 1, range.last, term, ballot, hash, fromNs, null, behind);
     }
     this.#shorten.run(first - 1, part(range.first, first - 1), key);
   }
@@ -263,6 +273,7 @@ export class EntryTableWriter {
   /** Marks the entries up to index `to` as removed, because a snapshot has replaced them. */
   #compact(node: NodeId, to: LogIndex, atNs: Nanoseconds): void {
     if (to === 0) return;
+    this.flush();
     for (const range of this.#upTo.all(node, to) as StoredRange[]) {
       if (range.last <= to) {
         this.#end.run(atNs, range.key);
@@ -272,12 +283,13 @@ export class EntryTableWriter {
       const gone = to - range.first + 1;
       this.#startLater.run(to + 1, json(commands?.slice(gone)), range.key);
       const { first, term, ballot, from_ns } = range;
-      this.#insert.run(node, first, to, term, ballot, null, from_ns, atNs, json(commands?.slice(0, gone)));
+      this.#insert.add(node, first, to, term, ballot, null, from_ns, atNs, json(commands?.slice(0, gone)));
     }
   }
 
   #cut(node: NodeId, first: LogIndex, atNs: Nanoseconds): void {
     if (first > (this.#lastIndex.get(node) ?? 0)) return;
+    this.flush();
     for (const range of this.#from.all(node, first, node, first) as StoredRange[]) {
       if (range.first >= first) {
         this.#end.run(atNs, range.key);
@@ -287,7 +299,7 @@ export class EntryTableWriter {
       const kept = first - range.first;
       this.#shorten.run(first - 1, json(commands?.slice(0, kept)), range.key);
       const { last, term, ballot, hash, from_ns } = range;
-      this.#insert.run(node, first, last, term, ballot, hash, from_ns, atNs, json(commands?.slice(kept)));
+      this.#insert.add(node, first, last, term, ballot, hash, from_ns, atNs, json(commands?.slice(kept)));
     }
     this.#lastIndex.set(node, first - 1);
   }

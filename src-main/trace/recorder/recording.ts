@@ -13,23 +13,21 @@ import { createDeferredIndexes, dropDeferredIndexes } from '../schema.ts';
 import { parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { ElectionTableWriter } from './election-rows.ts';
-import { EventTableWriter, toTraceEvent } from './event-rows.ts';
+import type { ElectionTableWriter } from './election-rows.ts';
+import { toTraceEvent } from './event-rows.ts';
 import { RetentionEnforcer } from './retention.ts';
-import { DerivedTables } from './derived-tables.ts';
 import { RecordingGapTracker, serializeGapEvent } from './gaps.ts';
-import { KeyframeWriter } from './keyframes.ts';
-import { TimelineLaneWriter } from './lanes.ts';
+import type { KeyframeWriter } from './keyframes.ts';
 import { getTraceSizeBytes } from './limits.ts';
 import { TraceBuilder } from './trace-builder.ts';
 import type { TraceBuildOptions } from './trace-builder.ts';
 import type { TrackedMessage } from './tracked-message.ts';
-import { extractColumnsFromEvent } from './payload-facts.ts';
+import { TraceTables } from './trace-tables.ts';
 import { SpoolFolder } from './spool-folder.ts';
 import type { SpoolProgress } from './spool-folder.ts';
-import { keepWalBounded } from './wal.ts';
 import {
   closeTraceFile,
+  keepWalBounded,
   openForRecording,
   openForRecovery,
   syncFile,
@@ -69,15 +67,11 @@ export class TraceRecording {
   checkedNs: Nanoseconds = Infinity;
   readonly #database: SqliteDatabase;
   readonly #spools: SpoolFolder;
-  /** Undefined if a separate thread writes the events. */
-  readonly #events: EventTableWriter | undefined;
   readonly #gaps: RecordingGapTracker;
-  readonly #gathered: DerivedTables;
-  readonly #lanes: TimelineLaneWriter;
+  readonly #tables: TraceTables;
   readonly #begin: SqliteStatement;
   readonly #commit: SqliteStatement;
   readonly #setProgress: SqliteStatement;
-  readonly #setCounts: SqliteStatement;
   /** Set only if the trace is built after its run has ended. */
   readonly #making: TraceBuilder | undefined;
   readonly #forgetting: RetentionEnforcer | undefined;
@@ -85,8 +79,6 @@ export class TraceRecording {
   #closed: boolean;
   /** True while one transaction holds the whole backlog, and the deferred indexes are missing. */
   #isBulkLoading = false;
-  #newestNs: Nanoseconds;
-  #eventCount: number;
   #findingCount: number;
 
   private constructor(
@@ -102,25 +94,12 @@ export class TraceRecording {
     this.#making = making;
     this.#database = database;
     this.#closed = run.status === 'complete';
-    this.#newestNs = run.duration_ns;
-    this.#eventCount = run.events;
     this.#findingCount = database.prepare('SELECT count(*) FROM finding').pluck().get() as number;
-    if (making?.eventsApart !== true) this.#events = new EventTableWriter(database);
-    this.#gathered = new DerivedTables(database, run);
-    this.#lanes = new TimelineLaneWriter(database);
-    this.keyframes = new KeyframeWriter(database, {
-      isMade: making !== undefined,
-      beforeReading: () => this.#events?.flush(),
-    });
-    this.elections = new ElectionTableWriter(database);
     this.#begin = database.prepare('BEGIN IMMEDIATE');
     this.#commit = database.prepare('COMMIT');
     this.#setProgress = database.prepare(
       `INSERT INTO spool (file, offset, next_seq, at_ns) VALUES (?, ?, ?, ?)
       ON CONFLICT (file) DO UPDATE SET offset = excluded.offset, next_seq = excluded.next_seq, at_ns = excluded.at_ns`,
-    );
-    this.#setCounts = database.prepare(
-      'UPDATE run SET duration_ns = ?, events = ?, messages = ?, operations = ?, gaps = ?, recorder_seq = ?',
     );
     const { positions, lastNs } = readProgress(database);
     this.#gaps = new RecordingGapTracker({
@@ -129,6 +108,9 @@ export class TraceRecording {
       lastNs,
       spooled: gapsSpooled,
     });
+    this.#tables = new TraceTables(database, run, this.#gaps, making);
+    this.keyframes = this.#tables.keyframes;
+    this.elections = this.#tables.elections;
     this.#spools = new SpoolFolder(spoolFolder, positions);
     this.#forgetting =
       windows === undefined
@@ -164,7 +146,7 @@ export class TraceRecording {
     header: RunHeader,
     options: TraceBuildOptions = {},
   ): TraceRecording {
-    const making = new TraceBuilder(file, spoolFolder, header, options);
+    const making = new TraceBuilder(file, header, { ...options, spoolFolder });
     return new TraceRecording(file, spoolFolder, making.database, making.run, making, options);
   }
 
@@ -179,11 +161,11 @@ export class TraceRecording {
   }
 
   get events(): number {
-    return this.#eventCount;
+    return this.#tables.eventCount;
   }
 
   get messages(): number {
-    return this.#gathered.messages.sent;
+    return this.#tables.derived.messages.sent;
   }
 
   get gaps(): number {
@@ -196,7 +178,7 @@ export class TraceRecording {
 
   /** The time of the latest recorded event. */
   get newestNs(): Nanoseconds {
-    return this.#newestNs;
+    return this.#tables.newestNs;
   }
 
   get reachedNs(): Nanoseconds {
@@ -315,7 +297,7 @@ export class TraceRecording {
   async #make(making: TraceBuilder, status: 'complete' | 'truncated', reason: string | null): Promise<void> {
     try {
       while (!this.round(true).caughtUp) {
-        making.onProgress({ phase: 'writing', events: this.#eventCount });
+        making.onProgress({ phase: 'writing', events: this.#tables.eventCount });
         // Yield to the event loop so that the process can handle signals.
         await breathe();
       }
@@ -366,39 +348,31 @@ export class TraceRecording {
       this.#gaps.read(event);
       this.#recordEvent(event, spooled.cause, spooled.json);
     }
-    this.#events?.flush();
-    this.#gathered.flush(this.#newestNs);
+    this.#tables.flush();
     for (const passed of progress) {
       const { file, offset, seq, atNs } = passed;
       this.#setProgress.run(file, offset, seq, atNs);
       this.#gaps.passed(passed);
     }
-    this.#writeCounts();
     if (this.#making !== undefined || this.#isBulkLoading) return;
     this.elections.flush();
-    this.#lanes.flush();
+    this.#tables.lanes.flush();
   }
 
   #recordEvent(event: TraceEvent, cause: string | null, json: string): void {
-    this.#events?.insert(event, cause, extractColumnsFromEvent(event), json);
-    this.#eventCount++;
-    if (event.atNs > this.#newestNs) this.#newestNs = event.atNs;
-    const copy = this.#gathered.feed(event);
+    const copy = this.#tables.add(event, cause, json);
     if (copy !== undefined) this.listener?.message(copy);
-    this.keyframes.feed(event);
-    this.elections.feed(event);
-    this.#lanes.feed(event);
     this.listener?.event(event);
   }
 
   #forget(forgetting: RetentionEnforcer): void {
-    const untilNs = forgetting.due(Math.min(this.#newestNs, this.checkedNs));
+    const untilNs = forgetting.due(Math.min(this.#tables.newestNs, this.checkedNs));
     if (untilNs === undefined) return;
     this.#transaction(() => {
-      this.#gathered.messages.forget(untilNs);
+      this.#tables.derived.messages.forget(untilNs);
       this.elections.forget(untilNs);
       forgetting.forget(untilNs);
-      this.#writeCounts();
+      this.#tables.writeCounts();
     });
     // Sync the trace to disk before deleting old spool files, because the trace will then hold the only copy
     // of their events.
@@ -408,22 +382,7 @@ export class TraceRecording {
   #finish(status: 'complete' | 'truncated', reason: string | null): void {
     for (const gap of this.#gaps.atEnds(this.#spools.damagedEnds()))
       this.#recordEvent(gap, null, serializeGapEvent(gap));
-    this.#events?.flush();
-    this.#gathered.finish();
-    this.keyframes.finish();
-    this.elections.finish();
-    this.#lanes.finish();
-    this.#writeCounts();
-    this.#database
-      .prepare('UPDATE run SET status = ?, status_reason = ?, recorder_pid = NULL, recorder_token = NULL')
-      .run(status, reason);
-  }
-
-  #writeCounts(): void {
-    const { sent } = this.#gathered.messages;
-    const { invoked } = this.#gathered.operations;
-    const { count, seq } = this.#gaps;
-    this.#setCounts.run(this.#newestNs, this.#eventCount, sent, invoked, count, seq);
+    this.#tables.finish(status, reason);
   }
 }
 

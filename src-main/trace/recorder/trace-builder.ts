@@ -1,8 +1,8 @@
 /**
- * Builds a trace in one pass from the spools (per-process event files) of a finished run. The trace has a
- * temporary name until it is complete, so it needs no SQLite journal.
+ * Builds a trace in one pass, from a simulation or from the spools (per-process event files) of an import. The
+ * trace has a temporary name until it is complete, so it needs no SQLite journal.
  *
- * For a long run, two threads read the spools. One writes the events, which are most of a trace, and their
+ * Two threads read large spools. One writes the events, which are most of a trace, and their
  * indexes. The other builds the remaining tables in a separate file, from which they are copied at the end.
  */
 import { availableParallelism } from 'node:os';
@@ -87,8 +87,9 @@ export class TraceBuilder {
    *
    * @throws With a user-facing message if the file cannot be created.
    */
-  constructor(file: string, spoolFolder: string, header: RunHeader, options: TraceBuildOptions) {
-    const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
+  constructor(file: string, header: RunHeader, options: TraceBuildOptions & { spoolFolder?: string } = {}) {
+    const { spoolFolder, gapsSpooled = false } = options;
+    const eventsApart = spoolFolder !== undefined && (options.eventsApart ?? isWorthAThread(spoolFolder));
     this.onProgress = options.onProgress ?? (() => undefined);
     this.#file = file;
     this.#whole = file + UNFINISHED_TRACE_SUFFIXES.built;

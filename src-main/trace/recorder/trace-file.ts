@@ -1,5 +1,5 @@
 /** Creates a trace file, or reopens one to continue recording. */
-import { closeSync, existsSync, fsyncSync, openSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunHeader } from '../trace-messages.ts';
@@ -96,6 +96,22 @@ function prepareConnection(database: SqliteDatabase, synchronous: 'OFF' | 'NORMA
   database.pragma('wal_autocheckpoint = 4000');
   database.pragma(`journal_size_limit = ${WAL_KEPT_BYTES}`);
   database.pragma('cache_size = -65536');
+}
+
+/**
+ * Checkpoints the write-ahead log if it exceeds `bytesMax`. Returns false if an open read transaction
+ * prevents that, in which case the recorder should pause.
+ */
+export function keepWalBounded(database: SqliteDatabase, file: string, bytesMax: number): boolean {
+  const bytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+  if (bytes <= bytesMax) return true;
+  const busyTimeout: unknown = database.pragma('busy_timeout', { simple: true });
+  database.pragma('busy_timeout = 0');
+  try {
+    return database.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) === 0;
+  } finally {
+    database.pragma(`busy_timeout = ${Number(busyTimeout)}`);
+  }
 }
 
 export function claimTraceForRecording(database: SqliteDatabase, file: string, runId?: string): StoredRun {

@@ -3,8 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { REASON_CODES } from '../../../src-main/consensus/reasons.ts';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
-import { SimulatedEventSpoolWriter } from '../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../src-main/bench/simulated-spools.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { TABLE_DOCS } from '../../golden/docs/reference/schema-docs.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -254,4 +255,9 @@ describe('the manual’s page on the trace format', () => {
   it('has a row for every kind of event', () => {
     for (const kind of EVENT_KINDS) expect(page).toContain(`\n| \`${kind}\` `);
   });
+});
+
+it('the page lists every reason code', () => {
+  const section = page.split('### Reason codes')[1].split('\n#')[0];
+  expect(section.match(/(?<=^\| `)[a-z-]+(?=`)/gm).toSorted()).toEqual(REASON_CODES.toSorted());
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../../src-main/simulation/long-run.ts';
 import { generateMixedSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
-import { SimulatedEventSpoolWriter } from '../../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../../src-main/bench/simulated-spools.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import type { QueryName, QueryParams } from '../../../../src-main/trace/model/queries/queries.ts';
 import { TraceConnection } from '../../../../src-main/trace/reader/connection.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../../src-main/simulation/long-run.ts';
-import { SimulatedEventSpoolWriter } from '../../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../../src-main/bench/simulated-spools.ts';
 import type { QueryResult } from '../../../../src-main/trace/model/queries/queries.ts';
 import type { EventDetail } from '../../../../src-main/trace/model/queries/rows.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
