@@ -4,7 +4,9 @@
  */
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { toCanonicalEdn } from '../../formats/history/edn.ts';
-import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../formats/history/history-line.ts';
+import type { Edn } from '../../formats/history/edn.ts';
+import { isPair, hasKeyInValue, extractKey } from '../../formats/history/history-line.ts';
+import { KeyNames } from '../../formats/history/key-names.ts';
 import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
@@ -58,7 +60,8 @@ export function convertCallsToModelOperations(
       lost,
       `has values that are too long to store in a trace; run "${formatCliCommand('check-history')}" on the original file`,
     );
-  const calls = withKeys(written, asked !== undefined && findModel(asked)?.isKeyed === true);
+  const keys = new KeyNames();
+  const calls = withKeys(written, asked !== undefined && findModel(asked)?.isKeyed === true, keys);
   const hasTransactions = isTransactional(calls) && (asked === undefined || REGISTERS.has(asked));
   const name = hasTransactions ? inferTransactionalModel(calls) : (asked ?? inferModel(calls));
   if (name === 'counter' && initial !== undefined && !Number.isSafeInteger(initial))
@@ -68,7 +71,7 @@ export function convertCallsToModelOperations(
   const model = findModel(name, initial);
   if (model === undefined)
     throw new InitialValueError(`The ${name} model has a fixed initial state. Remove --initial.`);
-  const operations = calls.flatMap((call) => operationOf(call, model) ?? []);
+  const operations = calls.flatMap((call) => operationOf(call, model, keys) ?? []);
   return { model, isFitted: name !== asked, operations };
 }
 
@@ -77,7 +80,11 @@ export function convertCallsToModelOperations(
  * key-value store, this is done only if every call has such a pair, because a single register may also hold
  * pairs. The argument of a delete is always a key, with or without a value.
  */
-function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly HistoryCall[] {
+function withKeys(
+  calls: readonly HistoryCall[],
+  isKeyed: boolean,
+  { nameOf }: KeyNames,
+): readonly HistoryCall[] {
   const isDelete = (call: HistoryCall): boolean => getCanonicalCallName(call) === 'delete';
   const hasKeys =
     isKeyed ||
@@ -87,11 +94,11 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
   if (!hasKeys) return calls;
   return calls.map((call) => {
     const { key, asked, gave } = call;
-    const before = extractKey({ key, value: asked });
-    const after = extractKey({ key, value: gave });
+    const before = extractKey({ key, value: asked }, nameOf);
+    const after = extractKey({ key, value: gave }, nameOf);
     const named = after.key ?? before.key;
     if (named !== undefined) return { ...call, key: named, asked: before.value, gave: after.value };
-    return isDelete(call) && asked !== null ? { ...call, key: ednToPlainText(asked) } : call;
+    return isDelete(call) && asked !== null ? { ...call, key: nameOf(asked) } : call;
   });
 }
 
@@ -99,7 +106,7 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
  * Converts a call to an operation. Returns undefined if the call certainly had no effect, or is a read with
  * an unknown result.
  */
-function operationOf(call: HistoryCall, model: ConsistencyModel): Operation | undefined {
+function operationOf(call: HistoryCall, model: ConsistencyModel, keys: KeyNames): Operation | undefined {
   const { id, process, key, outcome, isUnequal, invoked, completed } = call;
   const hasTransactions = model.calls.includes('txn');
   const name = hasTransactions ? 'txn' : getCanonicalCallName(call);
@@ -116,7 +123,7 @@ function operationOf(call: HistoryCall, model: ConsistencyModel): Operation | un
     call: name,
     ...(key === undefined || hasTransactions ? {} : { key }),
     ...(hasTransactions
-      ? { steps: parseTransaction(call, model.name === 'list-append') }
+      ? { steps: parseTransaction(call, model.name === 'list-append', keys) }
       : argumentsOf(call, model)),
     result: isKnown ? null : undefined,
     invoked,
@@ -145,10 +152,15 @@ function argumentsOf(
     case 'write':
     case 'append':
     case 'enqueue':
-      return { value: toModelValue(call.asked) };
+      return { value: toValueOf(model, call.asked) };
     default:
       return {};
   }
+}
+
+/** The strings of `append-kv` are concatenated, so they must not be quoted. */
+function toValueOf(model: ConsistencyModel, value: Edn): Value {
+  return model.name === 'append-kv' && typeof value === 'string' ? value : toModelValue(value);
 }
 
 function pairOf(call: HistoryCall): readonly [Value, Value] {
@@ -174,10 +186,10 @@ function requireSet(call: HistoryCall): readonly Value[] {
 }
 
 function requireResult(call: HistoryCall, model: ConsistencyModel): Value {
-  const result = toModelValue(call.gave);
+  const result = toValueOf(model, call.gave);
   // Treat a read of nil as 0, because a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;
-  if (model.name === 'append-kv' && result !== null && typeof result !== 'string')
+  if (model.name === 'append-kv' && result !== null && typeof call.gave !== 'string')
     throw new UnsupportedCallError(
       call,
       'reads a value that is not a string, but reads in this model return strings',

@@ -69,7 +69,7 @@ export function openHistory(named: string, format?: HistoryFormat): ClientHistor
   const [file] = files;
   const read = detectHistoryFormat(file, SERVER_LOGS, format && FORMATS[format]);
   const isTimed = read === 'etcd-operations';
-  const reading = new CallCollector(file, read === 'jepsen');
+  const reading = new CallCollector(file);
   let others = 0;
   for (const { op, line, id } of readHistoryOps(files, read))
     if (!isClientOp(op)) others++;
@@ -90,11 +90,6 @@ export function readHistory(file: string, format?: HistoryFormat): readonly Hist
 }
 
 class CallCollector {
-  /**
-   * True for Jepsen's text logs, in which a failure can mean that a compare-and-set found a different value.
-   * In other formats a failure means only that the call had no effect, as in the Knossos checker.
-   */
-  readonly #reportsUnequal: boolean;
   readonly #processes: InvocationMatcher<CallPosition>;
   readonly #calls: HistoryCall[] = [];
   #now = 0;
@@ -102,8 +97,7 @@ class CallCollector {
   /** The number of calls seen on `#lastLine`. */
   #onLine = 0;
 
-  constructor(file: string, reportsUnequal: boolean) {
-    this.#reportsUnequal = reportsUnequal;
+  constructor(file: string) {
     this.#processes = new InvocationMatcher(file);
   }
 
@@ -143,7 +137,7 @@ class CallCollector {
       asked: value,
       outcome: end === undefined || end.type === 'info' ? 'unknown' : end.type === 'ok' ? 'ok' : 'fail',
       gave: end?.value ?? null,
-      isUnequal: this.#reportsUnequal && end !== undefined && isCasMismatch(end),
+      isUnequal: end !== undefined && isCasMismatch(end),
       ...(end?.error === OUTSIDE_CHANGE_ERROR && { endsKey: true }),
       isKept: true,
       invoked: note.at,

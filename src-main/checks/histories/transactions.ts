@@ -1,6 +1,7 @@
 /** Parses transactions in Elle's format, which is a list of steps: `[[:r 9 nil] [:append 8 1]]`. */
 import type { Edn } from '../../formats/history/edn.ts';
 import { isTransaction, ednToPlainText } from '../../formats/history/history-line.ts';
+import type { KeyNames } from '../../formats/history/key-names.ts';
 import type { TransactionStep } from '../model/linearizability/operation.ts';
 import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
 import { toModelValueList, toModelValue } from './values.ts';
@@ -37,7 +38,11 @@ export function getTransactionSteps({ asked, gave, outcome }: HistoryCall): read
  *
  * @throws UnsupportedCallError if the call is not a transaction or contains an unsupported step.
  */
-export function parseTransaction(call: HistoryCall, usesLists: boolean): readonly TransactionStep[] {
+export function parseTransaction(
+  call: HistoryCall,
+  usesLists: boolean,
+  keys: KeyNames,
+): readonly TransactionStep[] {
   const { asked, key: of, f } = call;
   if (!isTransaction(asked) && !(Array.isArray(asked) && asked.length === 0) && asked !== null)
     throw new UnsupportedCallError(
@@ -49,7 +54,7 @@ export function parseTransaction(call: HistoryCall, usesLists: boolean): readonl
     const does = parseTransactionStepType(what);
     if (does === undefined || step.length > 3)
       throw new UnsupportedCallError(call, `has the step ${ednToPlainText(what)}, which no model supports`);
-    const key = of === undefined ? ednToPlainText(object) : `${of}/${ednToPlainText(object)}`;
+    const key = of === undefined ? keys.nameOf(object) : `${of}/${keys.nameOf(object)}`;
     if (does !== 'read' || !usesLists) return { call: does, key, value: toModelValue(value) };
     const list = toModelValueList(value);
     if (list === undefined)

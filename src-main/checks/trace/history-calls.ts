@@ -1,5 +1,5 @@
 /** Reads the original calls from a trace that was imported from an external history. */
-import { readEdn } from '../../formats/history/edn.ts';
+import { readEdn } from '../../formats/history/edn-reader.ts';
 import type { Edn } from '../../formats/history/edn.ts';
 import { OUTSIDE_CHANGE_ERROR, type TraceEvent } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';

@@ -48,7 +48,7 @@ export function importHistoryWithLogs(
       { ...withProgress(0.25, 0.75), file: logs[0].file, inputs: logs },
       (cluster, clock) => {
         placement = alignHistory(survey.times, format === 'jepsen', test, getLoggedRange(cluster));
-        return new InterleavedHistory({ job, format, survey, ops }, placement, cluster, clock);
+        return new InterleavedHistory({ job, survey, ops }, placement, cluster, clock);
       },
     );
   } finally {
@@ -79,7 +79,6 @@ export function importHistoryWithLogs(
 
 interface OpenHistory {
   readonly job: ImportJob;
-  readonly format: HistoryFormat;
   readonly survey: HistorySurvey;
   readonly ops: ReturnType<typeof readJobOps>;
 }
@@ -103,7 +102,7 @@ class InterleavedHistory implements InterleavedEvents {
   #next: Parameters<HistoryRecorder['record']> | undefined;
 
   constructor(
-    { job, format, survey, ops }: OpenHistory,
+    { job, survey, ops }: OpenHistory,
     placement: HistoryPlacement,
     cluster: ClusterLogSummary,
     clock: SourceClock,
@@ -114,7 +113,7 @@ class InterleavedHistory implements InterleavedEvents {
     this.#originUs = placement.originUs ?? getLoggedRange(cluster).toUs + (UNTIMED_STEP_NS - firstNs) / 1e3;
     this.firstUs = Math.floor(this.#originUs + firstNs / 1e3);
     this.#nodes = new NodeMatcher(cluster);
-    this.#recorder = new HistoryRecorder(job, format, survey, clock, (name) => this.#nodes.translate(name));
+    this.#recorder = new HistoryRecorder(job, survey, clock, (name) => this.#nodes.translate(name));
     this.#ops = ops;
     this.#faults = survey.faults;
   }

@@ -4,8 +4,9 @@
  * nodes. The recognised start and stop operations are those of Jepsen's `nemesis` and `nemesis.combined`
  * namespaces.
  */
-import { EdnSet, parseMapKey, EdnKeyword, EdnNumeral } from '../../formats/history/edn.ts';
+import { EdnSet, EdnKeyword, EdnNumeral, EdnSymbol, EdnTagged, writeEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
+import { readEdn } from '../../formats/history/edn-reader.ts';
 import { ednToPlainText } from '../../formats/history/history-line.ts';
 import type { HistoryOp } from '../../formats/history/history-line.ts';
 
@@ -187,7 +188,7 @@ class Faults {
  * such ids.
  */
 function idOf({ map }: HistoryOp): string | undefined {
-  const id = map?.get('fault');
+  const id = map?.get(':fault');
   return typeof id === 'string' && FAULT_ID.test(id) ? id : undefined;
 }
 
@@ -202,7 +203,8 @@ function wordOf(type: string): string {
  * blocks. Returns undefined if the nemesis was left to choose the targets, as with `:majority`.
  */
 function parseFaultTargets(value: Edn): readonly string[] | undefined {
-  if (typeof value === 'string') return NODE.test(value) ? [value] : undefined;
+  if (isName(value)) return parseFaultTargets([value]);
+  if (value instanceof EdnTagged) return parseFaultTargets(value.value);
   if (value instanceof EdnSet) return parseFaultTargets([...value.items]);
   if (value instanceof Map) return parseFaultTargets([...value.keys()].map(parseMapKey));
   if (!Array.isArray(value) || value.length === 0 || value.length > TARGETS_MAX) return undefined;
@@ -211,7 +213,10 @@ function parseFaultTargets(value: Edn): readonly string[] | undefined {
     return linksOf(second);
   // The value is a pair: the target nodes, and the action applied to them.
   if (value.length === 2 && second instanceof Map) return parseFaultTargets(first ?? null);
-  const names = value.flatMap((name) => (typeof name === 'string' && NODE.test(name) ? [name] : []));
+  const names = value
+    .filter(isName)
+    .map(ednToPlainText)
+    .filter((name) => NODE.test(name));
   return names.length === value.length ? names : undefined;
 }
 
@@ -224,7 +229,7 @@ function linksOf(deaf: ReadonlyMap<string, Edn>): readonly string[] | undefined 
 
 /** Returns the parameters of a request, apart from its targets. */
 function parametersOf({ value, map }: HistoryOp, targets: readonly string[] | undefined): object {
-  const parameters = map?.get('parameters');
+  const parameters = map?.get(':parameters');
   if (parameters instanceof Map) return jsonOf(parameters) as object;
   const isOnlyTargets =
     value === null ||
@@ -236,15 +241,24 @@ function parametersOf({ value, map }: HistoryOp, targets: readonly string[] | un
 
 function isNames(value: Edn): boolean {
   const names = value instanceof EdnSet ? value.items : Array.isArray(value) ? value : [value];
-  return names.every((name) => typeof name === 'string');
+  return names.every(isName);
+}
+
+function isName(value: Edn): boolean {
+  return typeof value === 'string' || value instanceof EdnSymbol;
+}
+
+function parseMapKey(key: string): Edn {
+  return readEdn(key).value;
 }
 
 function jsonOf(value: Edn): unknown {
   if (value instanceof EdnKeyword) return value.name;
-  if (value instanceof EdnNumeral) return Number.parseFloat(value.text);
+  if (value instanceof EdnNumeral && Number.isFinite(Number(value.text))) return Number(value.text);
   if (value instanceof EdnSet) return value.items.map(jsonOf);
   if (Array.isArray(value)) return value.map(jsonOf);
-  if (!(value instanceof Map)) return value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (!(value instanceof Map)) return writeEdn(value);
   return Object.fromEntries(
     [...value].map(([key, item]) => [ednToPlainText(parseMapKey(key)), jsonOf(item)]),
   );

@@ -10,8 +10,9 @@ import { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
 import { CAS_MISMATCH_ERROR, OUTSIDE_CHANGE_ERROR, type TraceEvent } from '../../trace/model/events.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
-import { EdnKeyword, readEdn, writeEdn } from '../../formats/history/edn.ts';
+import { EdnKeyword, toKeywordOrString, writeEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
+import { readEdn } from '../../formats/history/edn-reader.ts';
 import type { TraceSource } from '../trace-source.ts';
 import { NemesisTranslator } from './nemesis-translator.ts';
 import { ExchangeError } from '../../formats/files/exchange-error.ts';
@@ -30,11 +31,8 @@ interface Op {
   readonly value: Edn;
   readonly timeNs: number;
   readonly error: string | undefined;
-  /**
-   * True if the operation was committed and applied to the state machine. Such an operation can fail only
-   * because of a compare-and-set mismatch.
-   */
-  readonly isApplied?: boolean;
+  /** The key of an imported operation that had it in a field of its own. */
+  readonly key?: string | undefined;
   /** Extra key-value pairs to add to the operation's EDN map. */
   readonly more?: readonly (readonly [string, Edn])[];
 }
@@ -53,37 +51,42 @@ const TYPES = { ok: 'ok', fail: 'fail', unknown: 'info' } as const;
 
 export function writeJepsenHistory(from: TraceSource, output: ExportOutput): void {
   let index = 0;
-  for (const { process, type, f, value, timeNs, error, more = [] } of historyOf(from)) {
+  for (const { process, type, f, value, timeNs, error, key, more = [] } of historyOf(from)) {
     const map = new Map<string, Edn>([
-      ['type', new EdnKeyword(type)],
-      ['process', process],
-      ['f', new EdnKeyword(f)],
-      ['value', value],
-      ['time', timeNs],
-      ['index', index++],
+      [':type', new EdnKeyword(type)],
+      [':process', process],
+      [':f', toKeywordOrString(f)],
+      [':value', value],
+      [':time', timeNs],
+      [':index', index++],
     ]);
-    if (error !== undefined) map.set('error', error);
-    for (const [name, entry] of more) map.set(name, entry);
+    if (error !== undefined) map.set(':error', error);
+    if (key !== undefined) map.set(':key', key);
+    for (const [name, entry] of more) map.set(`:${name}`, entry);
     output.write(`${writeEdn(map)}\n`);
   }
 }
 
 export function writeJepsenLog(from: TraceSource, output: ExportOutput): void {
-  for (const op of historyOf(from)) {
-    const { process, type, f, value } = op;
-    const error = type === 'fail' && f === 'cas' ? whyFailed(op) : op.error;
-    const why = error === undefined ? '' : `\t${writeEdn(error)}`;
-    output.write(`INFO  jepsen.util - ${writeEdn(process)}\t:${type}\t:${f}\t${writeEdn(value)}${why}\n`);
+  for (const { process, type, f, key, value, error } of historyOf(from)) {
+    // A log line has no field for a key.
+    const words = [
+      process,
+      new EdnKeyword(type),
+      toKeywordOrString(f),
+      key === undefined ? value : [key, value],
+    ];
+    if (error !== undefined) words.push(error);
+    output.write(`INFO  jepsen.util - ${words.map(writeEdn).join('\t')}\n`);
   }
 }
 
 /**
- * Returns the error text for a failed compare-and-set. Every failure needs a text, because in a Jepsen log a
- * failure without one is read as a value mismatch. For a real mismatch, a fixed text is used, because the
- * node's own message may have been redacted.
+ * A compare-and-set that reached the state machine can fail only because of a mismatch. It gets a fixed text, because
+ * a history proves a mismatch only by its error, and the node's own message may have been redacted.
  */
-function whyFailed({ isApplied, error }: Op): string {
-  return isApplied ? CAS_MISMATCH_ERROR : (error ?? 'never applied');
+function errorOf({ call }: Invoke, { outcome, index, error }: Complete): string | undefined {
+  return call === 'cas' && outcome === 'fail' && index !== undefined ? CAS_MISMATCH_ERROR : error;
 }
 
 function* historyOf(from: TraceSource): Generator<Op> {
@@ -117,8 +120,7 @@ function* historyOf(from: TraceSource): Generator<Op> {
       const type = TYPES[event.outcome];
       if (type !== 'info') processes.giveBack(invoke.client, process);
       const value = answeredValue(invoke, event);
-      const isApplied = event.index !== undefined;
-      yield { process, type, ...nameOf(invoke), value, timeNs: event.atNs, error: event.error, isApplied };
+      yield { process, type, ...nameOf(invoke), value, timeNs: event.atNs, error: errorOf(invoke, event) };
     }
   }
 }
@@ -146,9 +148,9 @@ function* endChangedKeys(from: TraceSource): Generator<TraceEvent> {
   }
 }
 
-function nameOf({ call, written }: Invoke): Pick<Op, 'f' | 'more'> {
+function nameOf({ call, written }: Invoke): Pick<Op, 'f' | 'key'> {
   if (written === undefined) return { f: FUNCTIONS[call] ?? call };
-  return { f: written.f, more: written.key === undefined ? [] : [['key', written.key]] };
+  return { f: written.f, key: written.key };
 }
 
 function askedValue({ call, key, value, expected, written }: Asked): Edn {

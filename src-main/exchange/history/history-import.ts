@@ -81,7 +81,7 @@ export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRu
   const { progress } = job;
   const survey = surveyHistory({ ...job, progress: (done, total) => progress(done / 2, total) }, format);
   const clock = new SourceClock(job.spools);
-  const recorder = new HistoryRecorder(job, format, survey, clock);
+  const recorder = new HistoryRecorder(job, survey, clock);
   const secondPass: ImportJob = { ...job, progress: (done, total) => progress((total + done) / 2, total) };
   for (const { op, line } of readJobOps(secondPass, format)) {
     if (op.timeNs === undefined) clock.line(op.seconds);
@@ -152,7 +152,6 @@ export function surveyHistory(job: ImportJob, format: HistoryFormat): HistorySur
 /** Converts the operations of a history to events. */
 export class HistoryRecorder {
   readonly #job: ImportJob;
-  readonly #format: HistoryFormat;
   readonly #survey: HistorySurvey;
   readonly #clock: SourceClock;
   readonly #translateTarget: (target: string) => string;
@@ -164,13 +163,11 @@ export class HistoryRecorder {
   /** @param translateTarget Returns the name that a fault's node or link has in the run. */
   constructor(
     job: ImportJob,
-    format: HistoryFormat,
     survey: HistorySurvey,
     clock: SourceClock,
     translateTarget = (target: string): string => target,
   ) {
     this.#job = job;
-    this.#format = format;
     this.#survey = survey;
     this.#clock = clock;
     this.#translateTarget = translateTarget;
@@ -220,28 +217,16 @@ export class HistoryRecorder {
     const outcome = op.type === 'info' ? 'unknown' : (op.type as 'ok' | 'fail');
     const gives = outcome === 'ok' && (call === 'get' || (isOther && op.value !== null));
     const value = gives ? { value: resultOf(this.#survey.hasKeys ? extractKey(op) : op) } : {};
-    const said = this.#errorOf(op);
+    const isMismatch = isCasMismatch(op);
+    const said = isMismatch ? CAS_MISMATCH_ERROR : errorOf(op);
     const error = said === undefined ? {} : { error: said.slice(0, TEXT_LENGTH_MAX) };
-    const isUnequal = this.#isUnequal(op) ? ({ isUnequal: true } as const) : {};
+    const isUnequal = isMismatch ? ({ isUnequal: true } as const) : {};
     const written = { ...writtenValue(op.value), ...isUnequal };
     this.#clock.record(
       'load',
       { kind: 'complete', operation, outcome, ...value, attempts: 1, ...error, written },
       event,
     );
-  }
-
-  /**
-   * True if the operation is a compare-and-set that failed because the value did not match. Only Jepsen's
-   * text logs show this. In an EDN history, a failure means only that the call had no effect.
-   */
-  #isUnequal(op: HistoryOp): boolean {
-    return this.#format === 'jepsen' && isCasMismatch(op);
-  }
-
-  #errorOf(op: HistoryOp): string | undefined {
-    if (this.#isUnequal(op)) return CAS_MISMATCH_ERROR;
-    return op.error ?? (op.type !== 'ok' && op.value instanceof EdnKeyword ? op.value.name : undefined);
   }
 
   /** Records a nemesis request and the faults derived from it. */
@@ -258,6 +243,10 @@ export class HistoryRecorder {
     const command = { kind: f.slice(0, 60), ...said };
     this.#clock.record('lab', { kind: 'operator', command, origin: process.slice(0, 40) });
   }
+}
+
+function errorOf({ type, value, error }: HistoryOp): string | undefined {
+  return error ?? (type !== 'ok' && value instanceof EdnKeyword ? value.name : undefined);
 }
 
 function callOf(

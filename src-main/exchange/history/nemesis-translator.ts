@@ -1,5 +1,6 @@
 /** Translates the faults of a trace to operations of Jepsen's nemesis. */
 import type { TraceEvent } from '../../trace/model/events.ts';
+import { toKeywordOrString, writeEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
 
 type FaultEvent = Extract<TraceEvent, { kind: 'fault-started' | 'fault-ended' }>;
@@ -58,5 +59,7 @@ function ednOf(value: unknown): Edn {
   if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return value;
   if (Array.isArray(value)) return value.map(ednOf);
-  return new Map(Object.entries(value as object).map(([name, item]) => [name, ednOf(item)]));
+  return new Map(
+    Object.entries(value as object).map(([name, item]) => [writeEdn(toKeywordOrString(name)), ednOf(item)]),
+  );
 }

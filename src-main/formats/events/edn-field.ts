@@ -1,5 +1,6 @@
 /** The schema of a field that holds an EDN value as a string. */
-import { toCanonicalEdn, EdnSet, EdnKeyword, readEdn, writeEdn } from '../history/edn.ts';
+import { toCanonicalEdn, EdnSet, EdnKeyword, writeEdn } from '../history/edn.ts';
+import { readEdn } from '../history/edn-reader.ts';
 import type { Edn } from '../history/edn.ts';
 import type { FieldSchema, Redactor } from './field-schema.ts';
 

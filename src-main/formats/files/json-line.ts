@@ -2,7 +2,7 @@
  * Parses one line of untrusted JSON. Rejects excessive nesting, and field names that are special in
  * JavaScript.
  */
-import { EdnNumeral } from '../history/edn.ts';
+import { parseEdnNumber } from '../history/edn-numbers.ts';
 import type { NumberedLine } from './lines.ts';
 import { ExchangeError } from './exchange-error.ts';
 import { isRecord } from '../../text/records.ts';
@@ -17,13 +17,13 @@ const RESERVED: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prot
  */
 const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{2}/i;
 
-/** A quick test for a number that JavaScript might round. */
-const MAYBE_LONG = /(?:^|[^\d.])\d{16}/;
+/** A quick test for a number that JavaScript might round, or take for an integer although it is not written as one. */
+const MAYBE_CHANGED = /(?:^|[^\d.])\d{16}|\.(?:0+(?!\d)|0{8}|9{8})|\d[eE][+-]?\d+\s*[,\]}]/;
 
 /**
  * Parses one line as a JSON object.
  *
- * @param keepsNumbers If true, integers beyond 2^53 are returned as `EdnNumeral` instead of being rounded.
+ * @param keepsNumbers If true, numbers are read as in EDN: `1.0` and integers beyond 2^53 are returned as `EdnNumeral`.
  * @throws ExchangeError with the line, the column if known, and a suggested fix.
  */
 export function parseJsonLine(
@@ -36,7 +36,7 @@ export function parseJsonLine(
     throw createLineError(file, number, `the JSON is nested more than ${DEPTH_MAX} levels deep`, remedy);
   let value: unknown;
   try {
-    if (keepsNumbers && MAYBE_LONG.test(text)) value = JSON.parse(text, keepNumber);
+    if (keepsNumbers && MAYBE_CHANGED.test(text)) value = JSON.parse(text, keepNumber);
     else value = MAYBE_RESERVED.test(text) ? JSON.parse(text, refuseReserved) : JSON.parse(text);
   } catch (error) {
     const { message } = error as Error;
@@ -81,9 +81,8 @@ function keepNumber(
   value: unknown,
   context?: { readonly source?: string },
 ): unknown {
-  const { source = '' } = context ?? {};
-  const isRounded = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source);
-  return refuseReserved.call(this, name, isRounded ? new EdnNumeral(source) : value);
+  const number = typeof value === 'number' ? parseEdnNumber(context?.source ?? '') : undefined;
+  return refuseReserved.call(this, name, number ?? value);
 }
 
 function depthExceeds(text: string, depthMax: number): boolean {

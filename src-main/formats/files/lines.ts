@@ -21,6 +21,8 @@ export interface ReadLinesOptions {
   readonly toleratesDamage?: boolean;
   /** Keeps the spaces at both ends of a line. */
   readonly keepsSpaces?: boolean;
+  /** Also yields the lines that are empty or have only spaces. */
+  readonly keepsBlankLines?: boolean;
   /** Called as the file is read. */
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
 }
@@ -36,7 +38,13 @@ const ESCAPE = '\u001b';
  */
 export function* readLines(
   file: string,
-  { lineBytesMax, toleratesDamage = false, keepsSpaces = false, progress }: ReadLinesOptions,
+  {
+    lineBytesMax,
+    toleratesDamage = false,
+    keepsSpaces = false,
+    keepsBlankLines = false,
+    progress,
+  }: ReadLinesOptions,
 ): Generator<NumberedLine> {
   const head = readFileHead(file);
   // A trace quotes the logs that it was made from, and would be taken for a damaged log.
@@ -57,7 +65,7 @@ export function* readLines(
             // A log copied from a terminal contains colour codes.
             const plain = line.includes(ESCAPE) ? stripVTControlCharacters(line) : line;
             const trimmed = plain.trim();
-            if (trimmed !== '') yield { number, text: keepsSpaces ? plain : trimmed };
+            if (trimmed !== '' || keepsBlankLines) yield { number, text: keepsSpaces ? plain : trimmed };
             line = '';
           }
           if (at > 0) number++;

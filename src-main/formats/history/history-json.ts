@@ -2,10 +2,10 @@
  * Reads histories in the JSON format of elle-cli, with one object per operation: `{"process": 0, "type":
  * "invoke", "f": "read", "value": null}`.
  */
-import { toCanonicalEdn, EdnKeyword, EdnNumeral } from './edn.ts';
+import { toCanonicalEdn, EdnNumeral, toKeywordOrString } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
-import { HistoryClock, parseOperationMap } from './history-map.ts';
+import { OperationMapParser } from './history-map.ts';
 import type { HistorySyntax } from './history-map.ts';
 import { parseJsonLine } from '../files/json-line.ts';
 import { splitJsonRecords } from '../files/json-records.ts';
@@ -28,15 +28,27 @@ export function* readJsonOps(
   file: string,
   lines: Iterable<NumberedLine>,
 ): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }> {
-  const clock = new HistoryClock();
+  const parser = new OperationMapParser(file, JSON_NOTATION);
   const { remedy } = JSON_NOTATION;
+  // Looking up the key of a field is faster than building it on every line.
+  const keys = new Map<string, string>();
   for (const line of splitJsonRecords(file, lines, remedy)) {
     const fields = parseJsonLine(file, line, remedy, { keepsNumbers: true });
-    const map: EdnMap = new Map(Object.entries(fields).map(([name, value]) => [name, ednOf(value)]));
-    const value = map.get('value');
-    if (value !== undefined) map.set('value', withSteps(value, map.get('f')));
-    yield { op: parseOperationMap(file, line, map, clock, JSON_NOTATION), line };
+    const map: EdnMap = new Map();
+    for (const name in fields) {
+      if (!keys.has(name)) keys.set(name, `:${name}`);
+      map.set(keys.get(name) ?? name, toField(name, fields[name]));
+    }
+    const value = map.get(':value');
+    if (value !== undefined) map.set(':value', withSteps(value, map.get(':f')));
+    yield { op: parser.parse(line, map), line };
   }
+}
+
+/** A process or a time may be written as `1.0` or `1e6`. In a value, such a number differs from the integer. */
+function toField(name: string, value: unknown): Edn {
+  const isWhole = value instanceof EdnNumeral && Number.isSafeInteger(Number(value.text));
+  return isWhole && (name === 'process' || name === 'time') ? Number(value.text) : ednOf(value);
 }
 
 /** Converts a JSON value to EDN. Object keys become EDN strings. */
@@ -59,5 +71,5 @@ function withSteps(value: Edn, f: Edn | undefined): Edn {
     typeof step[0] === 'string' &&
     (isNamed || (step.length === 3 && STEPS.has(step[0])));
   if (!Array.isArray(value) || !value.every(isStep)) return value;
-  return value.map(([does, ...rest]) => [new EdnKeyword(String(does)), ...rest]);
+  return value.map(([does, ...rest]) => [toKeywordOrString(String(does)), ...rest]);
 }

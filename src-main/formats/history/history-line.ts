@@ -35,18 +35,18 @@ const VALUE_RETURNING_CALLS: ReadonlySet<string> = new Set(['read', 'get', 'r', 
  * error.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
-/** Matches `k holds "1", not "2"`, the same error in histories that early releases exported. */
+/** Matches `k holds "1", not "2"`, the same error as the lab's own nodes word it. */
 const HOLDS_OTHER_VALUE = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
 
 /**
- * True if a compare-and-set failed because the current value did not match. Jepsen's log shows this as
- * `:fail :cas [1 2]` with no error text. Other failures state a reason, and say nothing about the current
- * value.
+ * True if the error of a failed compare-and-set says that the current value did not match. Any other failure,
+ * including one without an error, means only that the call had no effect.
  */
 export function isCasMismatch({ type, f, value, error }: HistoryOp): boolean {
-  const reason = value instanceof EdnKeyword ? value.name : error;
   if (type !== 'fail' || f !== 'cas') return false;
-  return reason === undefined || MISMATCH.test(reason) || HOLDS_OTHER_VALUE.test(reason);
+  // Early versions of Jepsen give the error in place of the value.
+  const reason = error ?? (value instanceof EdnKeyword ? value.name : '');
+  return MISMATCH.test(reason) || HOLDS_OTHER_VALUE.test(reason);
 }
 
 /**
@@ -70,10 +70,13 @@ export function isTransaction(value: Edn): value is Edn[][] {
  * Splits a `[key value]` pair into the operation's `key` and `value`. Use this only if every call in the
  * history has a key, because otherwise the pair may be an ordinary register value.
  */
-export function extractKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(op: Op): Op {
+export function extractKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(
+  op: Op,
+  nameKey: (key: Edn) => string = ednToPlainText,
+): Op {
   const { key, value } = op;
   if (key !== undefined || !isPair(value) || isTransaction(value)) return op;
-  return { ...op, key: ednToPlainText(value[0]), value: value[1] };
+  return { ...op, key: nameKey(value[0]), value: value[1] };
 }
 
 export function isPair(value: Edn | undefined): value is [Edn, Edn] {

@@ -1,7 +1,7 @@
 /** Reads the operations in a Jepsen log, as text or as JSON lines, and in Jepsen's `history.txt`. */
-import { EdnKeyword, readEdn } from './edn.ts';
+import { EdnKeyword, EdnSymbol } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { toEdnLineError } from './history-edn.ts';
+import { EdnError, readEdn } from './edn-reader.ts';
 import { requireReturnValue, OP_TYPES, ednToPlainText } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
 import { createLineError } from '../files/json-line.ts';
@@ -69,12 +69,14 @@ function readLogLine(file: string, line: NumberedLine): HistoryOp | undefined {
       at = end;
     }
   } catch (error) {
-    throw toEdnLineError(file, line, error, text.length - rest.length, REMEDY);
+    if (!(error instanceof EdnError)) throw error;
+    const what = `invalid EDN at column ${text.length - rest.length + error.at + 1}: ${error.message}`;
+    throw createLineError(file, line.number, what, REMEDY, { cause: error });
   }
   const [type, f, value] = words;
   if (
     !(type instanceof EdnKeyword && OP_TYPES.has(type.name)) ||
-    !(f instanceof EdnKeyword || typeof f === 'string')
+    !(f instanceof EdnKeyword || f instanceof EdnSymbol || typeof f === 'string')
   )
     throw createLineError(
       file,
@@ -86,7 +88,7 @@ function readLogLine(file: string, line: NumberedLine): HistoryOp | undefined {
   const op = {
     process: process.replace(/^:/, ''),
     type: type.name as HistoryOp['type'],
-    f: f instanceof EdnKeyword ? f.name : f,
+    f: ednToPlainText(f),
     key: undefined,
     value: value ?? null,
     timeNs,

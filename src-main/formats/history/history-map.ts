@@ -1,8 +1,9 @@
 /** Parses an operation that is written as an EDN or JSON map. */
-import { EdnKeyword, EdnNumeral } from './edn.ts';
+import { EdnKeyword, EdnNumeral, EdnSymbol } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { requireReturnValue, isTransaction, OP_TYPES, ednToPlainText } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
+import { KeyNames } from './key-names.ts';
 import { createLineError } from '../files/json-line.ts';
 import type { NumberedLine } from '../files/lines.ts';
 
@@ -23,7 +24,7 @@ const TEST_NS_MAX = 2n ** 52n;
  * Converts history times to nanoseconds since the start. Most are already relative. Unix times in nanoseconds
  * are made relative to the first line.
  */
-export class HistoryClock {
+class HistoryClock {
   #startNs: bigint | undefined;
 
   /** Returns the nanoseconds since the start, or undefined if the value is not a valid time. */
@@ -44,53 +45,61 @@ export class HistoryClock {
   }
 }
 
-/**
- * Parses and validates one operation.
- *
- * @throws ExchangeError with the line and the problem with the map.
- */
-export function parseOperationMap(
-  file: string,
-  line: NumberedLine,
-  map: EdnMap,
-  clock: HistoryClock,
-  { word, remedy }: HistorySyntax,
-): HistoryOp {
-  const wrong = (what: string): Error => createLineError(file, line.number, what, remedy);
-  const value = map.get('value') ?? null;
-  const process = map.get('process');
-  const type = nameOf(map.get('type'));
-  // Elle's histories omit `f`, because all their operations are transactions.
-  const f = nameOf(map.get('f')) ?? (isTransaction(value) ? 'txn' : undefined);
-  const written = map.get('time') ?? undefined;
-  // Jepsen's history library writes -1 for an unknown time.
-  const time = written === -1 ? undefined : written;
-  const timeNs = time === undefined ? undefined : clock.sinceStart(time);
-  const error = map.get('error') ?? map.get('exception') ?? undefined;
-  if (process === undefined || process === null) throw wrong(`${word('process')} is missing`);
-  if (!OP_TYPES.has(type))
-    throw wrong(
-      `${word('type')} must be ${word('invoke')}, ${word('ok')}, ${word('fail')} or ${word('info')}`,
-    );
-  if (f === undefined) throw wrong(`${word('f')} is missing`);
-  if (time !== undefined && timeNs === undefined)
-    throw wrong(`${word('time')} must be an integer number of nanoseconds`);
-  const op = {
-    process: ednToPlainText(process),
-    type: type as HistoryOp['type'],
-    f,
-    key: map.has('key') ? ednToPlainText(map.get('key') ?? null) : undefined,
-    value,
-    timeNs,
-    seconds: clock.startSeconds,
-    error: error === undefined ? undefined : ednToPlainText(error),
-    map,
-  };
-  requireReturnValue(file, line, op, map.has('value'));
-  return op;
+/** Parses the operations of one file. */
+export class OperationMapParser {
+  readonly #file: string;
+  readonly #syntax: HistorySyntax;
+  readonly #clock = new HistoryClock();
+  readonly #keys = new KeyNames();
+
+  constructor(file: string, syntax: HistorySyntax) {
+    this.#file = file;
+    this.#syntax = syntax;
+  }
+
+  /**
+   * Parses and validates the next operation.
+   *
+   * @throws ExchangeError with the line and the problem with the map.
+   */
+  parse(line: NumberedLine, map: EdnMap): HistoryOp {
+    const { word, remedy } = this.#syntax;
+    const wrong = (what: string): Error => createLineError(this.#file, line.number, what, remedy);
+    const value = map.get(':value') ?? null;
+    const process = map.get(':process');
+    const type = nameOf(map.get(':type'));
+    // Elle's histories omit `f`, because all their operations are transactions.
+    const f = nameOf(map.get(':f')) ?? (isTransaction(value) ? 'txn' : undefined);
+    const written = map.get(':time') ?? undefined;
+    // Jepsen's history library writes -1 for an unknown time.
+    const time = written === -1 ? undefined : written;
+    const timeNs = time === undefined ? undefined : this.#clock.sinceStart(time);
+    const error = map.get(':error') ?? map.get(':exception') ?? undefined;
+    if (process === undefined || process === null) throw wrong(`${word('process')} is missing`);
+    if (!OP_TYPES.has(type))
+      throw wrong(
+        `${word('type')} must be ${word('invoke')}, ${word('ok')}, ${word('fail')} or ${word('info')}`,
+      );
+    if (f === undefined) throw wrong(`${word('f')} is missing`);
+    if (time !== undefined && timeNs === undefined)
+      throw wrong(`${word('time')} must be an integer number of nanoseconds`);
+    const op = {
+      process: ednToPlainText(process),
+      type: type as HistoryOp['type'],
+      f,
+      key: map.has(':key') ? this.#keys.nameOf(map.get(':key') ?? null) : undefined,
+      value,
+      timeNs,
+      seconds: this.#clock.startSeconds,
+      error: error === undefined ? undefined : ednToPlainText(error),
+      map,
+    };
+    requireReturnValue(this.#file, line, op, map.has(':value'));
+    return op;
+  }
 }
 
 function nameOf(value: Edn | undefined): string | undefined {
-  if (value instanceof EdnKeyword) return value.name;
+  if (value instanceof EdnKeyword || value instanceof EdnSymbol) return value.name;
   return typeof value === 'string' ? value : undefined;
 }

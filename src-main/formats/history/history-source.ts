@@ -53,14 +53,14 @@ export function readHistoryOps(
   format: HistoryFormat,
   progress?: ReadLinesOptions['progress'],
 ): Iterable<{ readonly op: HistoryOp; readonly line: NumberedLine; readonly id?: string }> {
-  const linesOf = (one: string): Iterable<NumberedLine> =>
-    readLines(one, { lineBytesMax: LINE_BYTES_MAX, ...(progress && { progress }) });
+  const options = { lineBytesMax: LINE_BYTES_MAX, ...(progress && { progress }) };
+  const linesOf = (one: string): Iterable<NumberedLine> => readLines(one, options);
   switch (format) {
     case 'jepsen':
       return readJepsenLogOps(file, linesOf(file));
     case 'jepsen-edn':
     case 'maelstrom':
-      return readEdnOps(file, linesOf(file));
+      return readEdnOps(file, readLines(file, { ...options, keepsSpaces: true, keepsBlankLines: true }));
     case 'jepsen-json':
       return readJsonOps(file, linesOf(file));
     case 'etcd-operations':

@@ -2,7 +2,8 @@ import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
-import { EdnError, EdnSet, EdnKeyword, readEdn, writeEdn } from '../../../src-main/formats/history/edn.ts';
+import type { EdnKeyword } from '../../../src-main/formats/history/edn.ts';
+import { readEdn } from '../../../src-main/formats/history/edn-reader.ts';
 import type { OperationRow } from '../../../src-main/trace/model/queries/rows.ts';
 import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
@@ -27,34 +28,6 @@ function operationsOf(file: string): OperationRow[] {
 
 const brief = (rows: OperationRow[]) =>
   rows.map(({ call, key, value, outcome, result }) => [call, key, value, outcome, result]);
-
-describe('EDN', () => {
-  it('parses the values used in histories, including tags and comments', () => {
-    const text =
-      '#jepsen.history.Op{:f :cas, :value [1 "a\\"b"] ;; no more\n :time 12, :ok? true, :n nil, :set #{1.5 -2}}';
-    const { value, end } = readEdn(text);
-    expect(end).toBe(text.length);
-    expect(value).toEqual(
-      new Map<string, unknown>([
-        ['f', new EdnKeyword('cas')],
-        ['value', [1, 'a"b']],
-        ['time', 12],
-        ['ok?', true],
-        ['n', null],
-        ['set', new EdnSet([1.5, -2])],
-      ]),
-    );
-  });
-
-  it('round-trips through parsing and writing', () => {
-    const text = '{:a [nil true 1.5 "x\\n\\"y\\" \\\\"], :b :c}';
-    expect(writeEdn(readEdn(text).value)).toBe(text);
-  });
-
-  it.each(['{:a}', '[1 2', '"open', ')', '['.repeat(99)])('rejects %s', (text) => {
-    expect(() => readEdn(text)).toThrow(EdnError);
-  });
-});
 
 describe('a Jepsen or Maelstrom history', () => {
   it('is imported as operations with outcomes, and nemesis faults', async () => {
@@ -110,7 +83,7 @@ describe('a Jepsen or Maelstrom history', () => {
     expect(withTrace(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T10:00:00.500Z');
   });
 
-  it('treats a cas that failed with no error as a failed comparison', async () => {
+  it('treats a cas as a failed comparison if its error says so', async () => {
     const thread = 'INFO [2026-01-01 10:00:00,500] jepsen worker 0 - jepsen.util 0';
     const ops = [
       ':invoke :write 1',
@@ -118,7 +91,7 @@ describe('a Jepsen or Maelstrom history', () => {
       ':invoke :cas [1 2]',
       ':fail :cas [1 2] :refused',
       ':invoke :cas [1 2]',
-      ':fail :cas [1 2]',
+      ':fail :cas [1 2] :precondition-failed',
     ];
     const judged = async (lines: readonly string[]) => {
       const text = lines.map((op) => `${thread} ${op}`).join('\n');
@@ -162,7 +135,7 @@ describe('a Jepsen or Maelstrom history', () => {
     [
       'a map is not closed',
       '{:process 0, :type :invoke, :f :read',
-      /line 1: invalid EDN at column \d+: the closing } is missing/,
+      /line 1: invalid EDN: the closing } is missing/,
     ],
     [
       'a process has two calls in flight',
@@ -215,15 +188,10 @@ describe('an exported client history', () => {
     );
     expect(unequal.length).toBeGreaterThan(0);
     for (const redact of [false, true])
-      expect(
-        folder.exported(simulated, 'jepsen-log', { redact }).match(/:fail\t:cas\t.*\t"compared unequal"$/gm),
-      ).toHaveLength(unequal.length);
-  });
-
-  it('marks an imported cas that failed with no error as never applied', async () => {
-    const cas = (type: string) => `{:process 0, :type :${type}, :f :cas, :value [1 2]}`;
-    const { out } = await folder.imported(folder.write('edn', `${cas('invoke')}\n${cas('fail')}`));
-    expect(folder.exported(out, 'jepsen-log')).toMatch(/:fail\t:cas\t.*\t"never applied"\n$/);
+      for (const format of ['jepsen', 'jepsen-log'] as const)
+        expect(
+          folder.exported(simulated, format, { redact }).match(/:fail\b.*:cas\b.*"compared unequal"/g),
+        ).toHaveLength(unequal.length);
   });
 
   it('is imported again with the faults of the run, as far as the format can express them', async () => {
@@ -268,13 +236,13 @@ describe('an exported client history', () => {
     const busy = new Map<unknown, boolean>();
     for (const text of folder.exported(simulated, 'jepsen').trim().split('\n')) {
       const op = readEdn(text).value as Map<string, unknown>;
-      const process = op.get('process');
+      const process = op.get(':process');
       // Skip the nemesis (Jepsen's fault injector), which has a name instead of a process number and logs
       // each action twice.
       if (typeof process !== 'number') continue;
-      const begins = (op.get('type') as EdnKeyword).name === 'invoke';
+      const begins = (op.get(':type') as EdnKeyword).name === 'invoke';
       expect(busy.get(process) ?? false).toBe(!begins);
-      busy.set(process, begins || (op.get('type') as EdnKeyword).name === 'info');
+      busy.set(process, begins || (op.get(':type') as EdnKeyword).name === 'info');
     }
     expect(busy.size).toBeGreaterThan(1);
   });

@@ -28,13 +28,13 @@ function verdictOf(operations: readonly Operation[], name = 'cas-register'): str
 const log = (...lines: string[]): string => lines.map((line) => `INFO  jepsen.util - ${line}`).join('\n');
 
 describe('an external history', () => {
-  it('from a Jepsen log leaves unknown outcomes open and treats a failed cas as a mismatch', () => {
+  it('from a Jepsen log leaves unknown outcomes open and keeps a cas that found a mismatch', () => {
     const operations = read(
       log(
         '0 :invoke :write 1',
         '1 :invoke :cas [1 2]',
         '2 :invoke :read nil',
-        '1 :fail :cas [1 2]',
+        '1 :fail :cas [1 2] :precondition-failed',
         '2 :fail :read :timed-out',
         '0 :info :write :timed-out',
         '3 :invoke :read nil',
@@ -111,18 +111,7 @@ describe('an external history', () => {
     expect(keysOf(read('{:process 0, :type :invoke, :f :write, :key "x", :value 1}'))).toEqual([['x', 1]]);
   });
 
-  it('in EDN treats :fail as meaning only that the operation had no effect', () => {
-    const unequal = ':f :cas, :value [1 2]}';
-    const lines = [
-      '{:process 0, :type :invoke, :f :write, :value 1}',
-      '{:process 0, :type :ok, :f :write, :value 1}',
-      `{:process 1, :type :invoke, ${unequal}`,
-      `{:process 1, :type :fail, ${unequal}`,
-    ];
-    expect(verdictOf(read(`[${lines.join('\n')}]`))).toBe('linearizable');
-    const logged = log('0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]');
-    expect(verdictOf(read(logged, 'jepsen'))).toBe('not-linearizable');
-    // A `:fail` operation definitely did not happen, even if its error is a timeout.
+  it('treats :fail as having no effect, even if its error is a timeout', () => {
     const write = '{:process 0, :f :write, :value 1, ';
     expect(read(`${write} :type :invoke}\n${write} :type :fail, :error :timeout}`)).toEqual([]);
   });
@@ -199,11 +188,7 @@ describe('an external history', () => {
       `${invoke}\n${ok}\n${invoke}`,
       /line 3: the time of process 4 goes backwards, from 60 ns on line 2 to 50 ns/,
     ],
-    [
-      'an unclosed map',
-      `${invoke}\n{:process 4`,
-      /line 2: invalid EDN at column 12: the closing } is missing/,
-    ],
+    ['an unclosed map', `${invoke}\n{:process 4`, /line 2: invalid EDN: the closing } is missing/],
     ['an invalid map on two lines', '{:process 0,\n :type :invoked, :f :read}', /line 1: :type must be/],
   ])('is rejected with the line number for %s', (_what, text, refusal) => {
     expect(() => read(text)).toThrow(refusal);
