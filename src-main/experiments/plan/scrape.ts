@@ -2,7 +2,7 @@
 import { FSYNC_METRIC, FSYNC_METRICS, HASHICORP_METRIC, ROUND_TRIP_METRIC } from '../model/scrape-lines.ts';
 import { findQuantileBucket, getQuantileMs, type Bucket } from './histogram.ts';
 import { PlanError } from './plan-error.ts';
-import { parseSampleNumber, readHistogramSamples, type HistogramSample } from './prometheus-text.ts';
+import { readHistograms, type HistogramSample } from './prometheus-text.ts';
 
 export interface FsyncHistogram {
   /** In ascending order. The last bucket has no upper edge. */
@@ -16,7 +16,7 @@ export interface FsyncHistogram {
 export const SOURCES_MAX = 100;
 export const BUCKETS_MAX = 64;
 
-/** The lines of one histogram from one scrape, keyed by the upper edge of their bucket in milliseconds. */
+/** The lines of one histogram's buckets, keyed by their upper edge in milliseconds. */
 type Snapshot = Map<number, HistogramSample>;
 
 function fail(message: string): never {
@@ -31,7 +31,9 @@ function fail(message: string): never {
  */
 export function readFsyncHistogram(text: string): FsyncHistogram {
   let sources: { series: string; buckets: Bucket[] }[] = [];
-  for (const { series, snapshot } of splitIntoSnapshots(readHistogramSamples(text, FSYNC_METRICS))) {
+  for (const { series, buckets: snapshot, count } of readHistograms(text, FSYNC_METRICS)) {
+    if (snapshot.size === 0) continue;
+    if (count !== undefined && !snapshot.has(Infinity)) snapshot.set(Infinity, count);
     const buckets = toBuckets(snapshot);
     const edges = sources[0]?.buckets ?? buckets;
     if (edges.length !== buckets.length || edges.some(({ toMs }, at) => toMs !== buckets[at]?.toMs))
@@ -77,31 +79,6 @@ function getFirstLine(snapshot: Snapshot): number {
   return snapshot.values().next().value?.line ?? 1;
 }
 
-/** Groups bucket lines into histograms. A histogram ends at its `_count` line or when an edge is repeated. */
-function splitIntoSnapshots(samples: readonly HistogramSample[]): { series: string; snapshot: Snapshot }[] {
-  const all: { series: string; snapshot: Snapshot }[] = [];
-  const open = new Map<string, Snapshot>();
-  for (const sample of samples) {
-    const { series, part, labels, line } = sample;
-    let snapshot = open.get(series);
-    if (part === 'count') {
-      if (snapshot?.has(Infinity) === false) snapshot.set(Infinity, sample);
-      open.delete(series);
-    }
-    if (part !== 'bucket') continue;
-    const edgeMs = Number((parseSampleNumber(labels.get('le') ?? '') * 1000).toPrecision(12));
-    if (!(edgeMs > 0))
-      fail(`Line ${line} of the scrape has no valid bucket edge. Expected a label such as le="0.008".`);
-    if (snapshot === undefined || snapshot.has(edgeMs)) {
-      snapshot = new Map();
-      open.set(series, snapshot);
-      all.push({ series, snapshot });
-    }
-    snapshot.set(edgeMs, sample);
-  }
-  return all;
-}
-
 /** Converts cumulative counts into the count of each bucket. */
 function toBuckets(snapshot: Snapshot): Bucket[] {
   const where = `The fsync histogram at line ${getFirstLine(snapshot)} of the scrape`;
@@ -138,31 +115,14 @@ function toBuckets(snapshot: Snapshot): Bucket[] {
  */
 export function readPeerRoundTrips(text: string): Map<string, number> {
   const times = new Map<string, number>();
-  const sums = new Map<string, number>();
-  const histograms = new Map<string, Map<number, number>>();
-  for (const { series, part, labels, value } of readHistogramSamples(text, [ROUND_TRIP_METRIC])) {
-    const totals = histograms.get(series) ?? new Map<number, number>();
-    if (part === 'sum') sums.set(series, value);
-    if (part === 'bucket')
-      histograms.set(series, totals.set(1000 * parseSampleNumber(labels.get('le') ?? ''), value));
-    if (part !== 'count') continue;
-    const [peer, sum] = [labels.get('To'), sums.get(series)];
+  for (const { buckets, sum, count } of readHistograms(text, [ROUND_TRIP_METRIC])) {
+    const peer = count?.labels.get('To');
+    if (peer === undefined || sum === undefined || !count?.value) continue;
+    const totals = new Map([...buckets].map(([edgeMs, { value }]) => [edgeMs, value]));
     // A count below that of a bucket has lost its last digits.
-    if (
-      peer !== undefined &&
-      sum !== undefined &&
-      value > 0 &&
-      [...totals.values()].every((total) => total <= value)
-    )
-      times.set(
-        peer,
-        Math.max(
-          times.get(peer) ?? 0,
-          estimateRoundTripMs(totals.set(Infinity, value), (1000 * sum) / value),
-        ),
-      );
-    sums.delete(series);
-    histograms.delete(series);
+    if (totals.values().some((total) => total > count.value)) continue;
+    const ms = estimateRoundTripMs(totals.set(Infinity, count.value), (1000 * sum.value) / count.value);
+    times.set(peer, Math.max(times.get(peer) ?? 0, ms));
   }
   return times;
 }
@@ -174,7 +134,7 @@ export function readPeerRoundTrips(text: string): Map<string, number> {
  * @param totals The cumulative count at each upper edge in milliseconds.
  */
 function estimateRoundTripMs(totals: ReadonlyMap<number, number>, meanMs: number): number {
-  const edges = [...totals].filter(([edgeMs]) => edgeMs > 0).sort(([first], [second]) => first - second);
+  const edges = [...totals].sort(([first], [second]) => first - second);
   const buckets = edges.map(([toMs, total], index) => {
     const [fromMs, below] = edges[index - 1] ?? [0, 0];
     return { fromMs, toMs, count: total - below };

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { keepPlanScrapeLines } from '../../../../src-main/experiments/model/scrape-lines.ts';
 import { resolveNetwork } from '../../../../src-main/experiments/plan/network.ts';
 import { readFsyncHistogram, readPeerRoundTrips } from '../../../../src-main/experiments/plan/scrape.ts';
+import fc from '../../../support/fast-check.ts';
 import { formatBuckets, METRIC, REAL_SCRAPE, STALLING_SCRAPE } from './scrapes.ts';
 
 const lines = REAL_SCRAPE.split('\n').filter((line) => line.startsWith(`${METRIC}_bucket`));
@@ -43,6 +44,17 @@ describe('the fsync histogram of a scrape', () => {
     ['the colours of grep', pasted.replaceAll('wal_fsync', '\u001B[01;31m\u001B[Kwal_fsync\u001B[m\u001B[K')],
     ['an exponent', pasted.replaceAll(' 307', ' 3.07e+02')],
     ['_count in place of +Inf', REAL_SCRAPE.replaceAll(/^.*\+Inf.*\n/gm, '')],
+    ['an exponent in the timestamps', lines.map((line) => `${line} 1.7e+09`).join('\n')],
+    ['quoted label names', pasted.replaceAll('{le=', '{"k8s.pod"="grep, a=\\"b\\"","le"=')],
+    ['quoted metric names', pasted.replaceAll(`${METRIC}_bucket{`, `{job="a", "${METRIC}_bucket",`)],
+    [
+      'its name in a label of another metric',
+      `${pasted}\nseries{a="x ${METRIC}_count ",b="${METRIC}_sum"} 1`,
+    ],
+    [
+      'an earlier sample of each series',
+      lines.flatMap((line) => [`${line} 9`, line.replace(/\d+$/, '1 8')]).join('\n'),
+    ],
     ['the same scrape twice', REAL_SCRAPE + REAL_SCRAPE],
   ])('is the same with %s', (_name, text) => {
     expect(readFsyncHistogram(text)).toEqual(real);
@@ -133,6 +145,23 @@ describe('the round-trip times of a scrape', () => {
     expect(() => resolve([3, 2], scrape)).toThrow('only if no peer is missing');
     expect(() => resolve([2, 1], peer('1', 0.01, 10) + peer('2', 0, 0))).toThrow('given for a-b');
   });
+});
+
+it('reads the samples of several members in any order', async () => {
+  const samples = REAL_SCRAPE.split('\n')
+    .filter((line) => /^etcd_(?:disk_wal_fsync|network_peer_round_trip)/.test(line))
+    .concat(lines.map((line) => line.replace('{', '{pod="b",').replace(/ 307$/, ' 400')));
+  const read = (order: readonly string[]) => ({
+    fsync: readFsyncHistogram(order.join('\n')),
+    peers: [...readPeerRoundTrips(order.join('\n'))],
+  });
+  const expected = read(samples);
+  expect([expected.fsync.count, expected.peers.length]).toEqual([707, 2]);
+  await fc.assert(
+    fc.property(fc.shuffledSubarray(samples, { minLength: samples.length }), (order) => {
+      expect(read(order)).toEqual(expected);
+    }),
+  );
 });
 
 describe('a scrape that the window has shrunk', () => {
