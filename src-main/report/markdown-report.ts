@@ -156,8 +156,8 @@ function renderWarnings({ rows, folds }: WarningTable): string[] {
 }
 
 function renderWarningRows(rows: readonly WarningRow[]): string[] {
-  const cells = rows.map(({ level, message, who, count, note }) =>
-    [level, message, who, String(count), note].map(escapeMarkdown),
+  const cells = rows.map(({ level, message, who, count, note, explanation }) =>
+    [level, message, who, String(count), [note, explanation].filter(Boolean).join('. ')].map(escapeMarkdown),
   );
   return rows.length > 0 ? [table(['Level', 'Message', 'Node', 'Lines', 'Note'], cells)] : [];
 }

@@ -124,7 +124,7 @@ function formatUserNotes(notes: readonly UserNote[]): string[] {
   ];
 }
 
-/** Fills the given number of lines: with unexplained messages first, then their examples, then the evidence. */
+/** Fills the given number of lines: with the other messages first, then their examples, then the evidence. */
 function fitWarnings(summary: IncidentSummary, info: TraceInfo, room: number): string[][] {
   // The evidence of an incident is in the lab's words. These are the servers' own, for searching.
   const evidence = summary.evidenceWarnings.map((group) => toWarningRow(group, info));
@@ -158,13 +158,16 @@ function formatWarnings(summary: IncidentSummary, info: TraceInfo, shown: number
 /** @param examples The number of rows, from the first, that are followed by their example. */
 function formatMessages(title: string, rows: readonly WarningRow[], examples: number): string[] {
   const shorten = (text: string): string => shortenMiddle(text, MESSAGE_LENGTH_MAX);
-  const cells = rows.flatMap(({ level, count, message, example, who, note }, index) => [
+  const cells = rows.flatMap(({ level, count, message, example, who, note, explanation }, index) => [
     [
       ' ',
       level,
       `${formatInteger(count)}×`,
       `${shorten(message)} – ${[who, note].filter(Boolean).join('; ')}`,
     ],
+    ...(explanation !== '' && explanation !== rows[index - 1]?.explanation
+      ? [[' ', '', '', explanation]]
+      : []),
     ...(example !== undefined && index < examples ? [[' ', '', '', `Example: ${shorten(example)}`]] : []),
   ]);
   return rows.length === 0 ? [] : [`${title}:`, ...formatColumns(cells, [1, 7, 14, Infinity])];

@@ -107,6 +107,12 @@ export const SPECIFIC_CHECKS = {
     'Whether that machine was up, and still had the same address. Then the routes and firewalls on the way.',
   quota: 'etcdctl alarm list, the database size of each node, and whether automatic compaction is on.',
   certificate: 'The validity and the names of the peer certificates, and the clocks of the nodes.',
+  clockDifference:
+    'Whether all nodes synchronize their clocks with the same time source. Raft itself does not need synchronized clocks.',
+  delay: 'The sync latency, the CPU and the network of the nodes, and expensive requests at that time.',
+  defragmentation: 'Nothing, if it was planned. Otherwise, what started it.',
+  peerProcess: 'Whether the peer was running at that time, and its own log.',
+  removal: 'Nothing, if the removal was planned. Otherwise, who requested it.',
   snapshotLoop: 'Also whether the leader compacts its log faster than that node installs a snapshot.',
   snapshotVersion:
     'The version and edition of that node. It does not know a type of record in the snapshot, so it probably runs an older version than the node that wrote the snapshot.',

@@ -5,7 +5,7 @@ import type { WarningGroup } from '../../formats/model/warning-account.ts';
 import { sumCounts, OTHER_MESSAGES, type LineLoss } from '../../trace/model/logged-warnings.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
-import { isError } from '../summary/unexplained-warnings.ts';
+import { isError, isUnexplained } from '../summary/unexplained-warnings.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
 import { dropTimeZone } from './cause-list.ts';
 
@@ -18,6 +18,8 @@ export interface WarningRow extends Pick<WarningGroup, 'level' | 'message' | 'co
   readonly who: string;
   /** When the lines were logged, or why they are harmless. */
   readonly note: string;
+  /** What the lines report and what to check, if the lab recognises them. Otherwise empty. */
+  readonly explanation: string;
   /** An SVG path in `SPARKLINE_BOX`. Empty without times. */
   readonly sparkline: string;
 }
@@ -27,7 +29,7 @@ export interface WarningFold {
   readonly title: string;
   readonly rows: readonly WarningRow[];
   readonly lines: readonly SourceLine[];
-  /** Set for the fold with the rest of the unexplained messages. */
+  /** Set for the fold with the rest of the other messages. */
   readonly continuesRows?: true;
 }
 
@@ -60,6 +62,9 @@ export function layoutWarningTable(summary: IncidentSummary, info: TraceInfo, sh
   const others = [...otherWarnings, ...infoFailures];
   const length = shown ?? (incidents.length === 0 ? 6 : 3);
   const rest = others.slice(length);
+  const restTitle = rest.every(isUnexplained)
+    ? `${pluralize(rest.length, 'more message is', 'more messages are')} unexplained`
+    : `${pluralize(rest.length, 'more message belongs', 'more messages belong')} to no incident`;
   const toRows = (groups: readonly WarningGroup[]): WarningRow[] =>
     groups.map((group) => toWarningRow(group, info));
   const fold = (title: string, groups: readonly WarningGroup[]): WarningFold[] =>
@@ -72,10 +77,10 @@ export function layoutWarningTable(summary: IncidentSummary, info: TraceInfo, sh
     rows: toRows(others.slice(0, length)),
     span: info.coverage.times === 'none' ? '' : `${formatRange(0, info.durationNs, info)} UTC`,
     folds: [
-      ...fold(
-        `${pluralize(rest.length, 'more message is', 'more messages are')} unexplained (${pluralize(sumCounts(rest), 'line')})`,
-        rest,
-      ).map((one): WarningFold => ({ ...one, continuesRows: true })),
+      ...fold(`${restTitle} (${pluralize(sumCounts(rest), 'line')})`, rest).map((one): WarningFold => ({
+        ...one,
+        continuesRows: true,
+      })),
       ...fold(`${count(evidenceWarnings)} evidence of an incident`, evidenceWarnings),
       ...fold(`${count(harmlessWarnings)} known to be harmless`, harmlessWarnings),
       ...summary.unreadLines.map((lost) => ({
@@ -88,7 +93,7 @@ export function layoutWarningTable(summary: IncidentSummary, info: TraceInfo, sh
 }
 
 export function toWarningRow(group: WarningGroup, info: TraceInfo): WarningRow {
-  const { level, example, count, members, samples, histogram } = group;
+  const { level, example, count, members, samples, histogram, explanation } = group;
   // A single line has nothing to mask.
   const message = count === 1 ? (example ?? group.message) : group.message;
   const most = Math.max(...histogram);
@@ -105,6 +110,9 @@ export function toWarningRow(group: WarningGroup, info: TraceInfo): WarningRow {
     isError: isError(group),
     who: members.length > NAMED_MAX ? `${members.length} nodes` : members.join(', '),
     note: group.reason ?? describeTimes(group, info),
+    explanation: explanation
+      ? `This reports ${explanation.meaning}. What to check: ${explanation.check}`
+      : '',
     sparkline: bars.join(''),
   };
 }

@@ -6,8 +6,10 @@ import { readLoggedWarnings, WARNING_BINS, sumCounts } from '../../trace/model/l
 import type { LoggedMessage, LogLevel, WarningSpan } from '../../trace/model/logged-warnings.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
+import { loadRunEvents } from '../causes/run-events.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { CONSEQUENCES } from './add-troubles.ts';
+import { ELECTION, explainWarning } from '../causes/explain-warning.ts';
 import { isPlanned } from './opening/headline.ts';
 import type { RunIncidents } from './load-incidents.ts';
 import { STARTUP_WARNINGS } from './load-troubles.ts';
@@ -22,16 +24,6 @@ interface Scope extends TimeInterval {
   readonly isPlanned: boolean;
 }
 
-/** The facts that describe the course of an election. */
-const ELECTION: ReadonlySet<string> = new Set([
-  'leader',
-  'because',
-  'cast',
-  'role',
-  'status',
-  'preVotes',
-  'transfer',
-]);
 const TRANSIENT_REASON = 'Logged only while nodes started, stopped or transferred leadership';
 const LEVEL_SCORES: Readonly<Record<LogLevel, number>> = { fatal: 100, error: 20, warning: 10, info: 0 };
 const ONSET_SCORES = { incident: 12, middle: 9, start: 0 } as const;
@@ -51,13 +43,16 @@ export async function accountForWarnings(
   const scopes = logged?.messages.length
     ? await loadEach(loaded.incidents, (incident) => loadScope(ask, incident, loaded))
     : [];
+  const recorded = logged?.messages.length ? (await loadRunEvents(ask, loaded.run)).warnings : [];
+  const bursts = Map.groupBy(recorded, ({ about }) => about);
   const judged = (logged?.messages ?? [])
     .flatMap((message) => {
       const parts = Map.groupBy(message.spans, (span) => judgeSpan(message, span, scopes, loaded));
       if (parts.size === 0) parts.set(message.harmless === undefined ? 'other' : 'harmless', []);
       return [...parts].map(([verdict, spans]) => {
         const reason = verdict === 'harmless' && { reason: message.harmless ?? TRANSIENT_REASON };
-        const group = { ...toGroup(message, spans, loaded), ...reason };
+        const explanation = verdict === 'other' && explainWarning(message, spans, bursts, loaded.run.info);
+        const group = { ...toGroup(message, spans, loaded), ...reason, ...(explanation && { explanation }) };
         return { verdict, group, score: scoreGroup(group, message) };
       });
     })

@@ -12,6 +12,10 @@ export function isError({ level }: WarningGroup): boolean {
   return level === 'error' || level === 'fatal';
 }
 
+export function isUnexplained({ explanation }: WarningGroup): boolean {
+  return explanation === undefined;
+}
+
 /** Returns `3 errors and 1 warning`, or an empty string. */
 export function formatLevelCounts(groups: readonly WarningGroup[]): string {
   const errors = sumCounts(groups.filter(isError));
@@ -31,8 +35,9 @@ export function formatMemberErrors(
   info: TraceInfo,
   product?: string,
 ): string | undefined {
-  const errors = otherWarnings.filter((group) => isError(group) && group.members.length > 0);
-  const groups = errors.length > 0 ? errors : otherWarnings.filter(isNewAndLasting);
+  const unexplained = otherWarnings.filter(isUnexplained);
+  const errors = unexplained.filter((group) => isError(group) && group.members.length > 0);
+  const groups = errors.length > 0 ? errors : unexplained.filter(isNewAndLasting);
   const members = [...new Set(groups.flatMap((group) => group.members))];
   if (members.length === 0) return undefined;
   const words =
@@ -56,7 +61,9 @@ function isNewAndLasting({ onset, continues }: WarningGroup): boolean {
 export function formatReservation({ otherWarnings, infoFailures, unreadLines }: WarningAccount): string {
   if (otherWarnings.length > 0 && otherWarnings.every(isUnattributed))
     return `, but the lab cannot attribute ${formatLevelCounts(otherWarnings)} to a node`;
-  if (otherWarnings.length > 0) return `, but the lab cannot explain ${formatLevelCounts(otherWarnings)}`;
+  const unexplained = formatLevelCounts(otherWarnings.filter(isUnexplained));
+  const clauses = [formatReported(otherWarnings), unexplained && `the lab cannot explain ${unexplained}`];
+  if (otherWarnings.length > 0) return `, but ${clauses.filter(Boolean).join(', and ')}`;
   if (infoFailures.length > 0)
     return `, but ${pluralize(sumCounts(infoFailures), 'line mentions', 'lines mention')} a failure`;
   const unread = sumCounts(
@@ -65,7 +72,16 @@ export function formatReservation({ otherWarnings, infoFailures, unreadLines }: 
   return unread > 0 ? `, but ${pluralize(unread, 'line')} could not be used in full` : '';
 }
 
-/** Returns a sentence if members logged unexplained errors after the last incident had ended. */
+/** Returns a clause such as `4 warnings report a clock difference`, or an empty string if none is recognised. */
+function formatReported(groups: readonly WarningGroup[]): string {
+  const known = groups.filter((group) => !isUnexplained(group));
+  const [first, second] = new Set(known.map(({ explanation }) => explanation?.meaning));
+  if (first === undefined) return '';
+  const verb = sumCounts(known) === 1 ? 'reports' : 'report';
+  return `${formatLevelCounts(known)} ${verb} ${first}${second === undefined ? '' : ' and other problems'}`;
+}
+
+/** Returns a sentence if members logged errors after the last incident had ended. */
 export function describeLaterErrors(
   { otherWarnings }: WarningAccount,
   incidents: readonly Incident[],
@@ -74,7 +90,10 @@ export function describeLaterErrors(
   const later = otherWarnings.filter(
     (group) => (group.lastNs ?? 0) > afterNs && (isError(group) || isNewAndLasting(group)),
   );
-  return later.length > 0
-    ? [`The last incident is followed by ${later.some(isError) ? 'errors' : 'warnings'} ${UNEXPLAINED}.`]
-    : [];
+  const unexplained = later.filter(isUnexplained);
+  if (unexplained.length > 0)
+    return [
+      `The last incident is followed by ${unexplained.some(isError) ? 'errors' : 'warnings'} ${UNEXPLAINED}.`,
+    ];
+  return later.length > 0 ? [`After the last incident, ${formatReported(later)}.`] : [];
 }

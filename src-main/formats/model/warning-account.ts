@@ -31,6 +31,16 @@ export interface WarningGroup {
   readonly samples: readonly SourceLine[];
   /** Why the lines are harmless. */
   readonly reason?: string;
+  /** In `otherWarnings`, what the lines mean if the lab recognises them. Lines without it are unexplained. */
+  readonly explanation?: WarningExplanation;
+}
+
+/** The meaning of a warning that the lab recognises, but that belongs to no incident. */
+export interface WarningExplanation {
+  /** What the lines report, such as `a clock difference with n2 (up to 7.31 s)`. */
+  readonly meaning: string;
+  /** What to check next. */
+  readonly check: string;
 }
 
 /** Each line at level warning or above is in exactly one of the first three lists. */

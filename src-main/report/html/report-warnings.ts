@@ -32,11 +32,25 @@ export function renderWarnings({ rows, span, folds }: WarningTable): Markup | fa
   );
 }
 
-function renderRow({ level, isError, message, note, who, count, sparkline, samples }: WarningRow): Markup {
+function renderRow({
+  level,
+  isError,
+  message,
+  note,
+  explanation,
+  who,
+  count,
+  sparkline,
+  samples,
+}: WarningRow): Markup {
   return html`<details>
     <summary class="row">
       <span class="${isError ? 'down' : 'muted'}">${level}</span>
-      <span><span class="mono">${message}</span><br /><span class="muted">${note}</span></span>
+      <span
+        ><span class="mono">${message}</span><br /><span class="muted"
+          >${[note, explanation].filter(Boolean).join('. ')}</span
+        ></span
+      >
       <b>${who}</b>
       <span>${formatCount(count)}</span>
       <span

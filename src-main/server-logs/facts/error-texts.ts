@@ -27,6 +27,8 @@ export const classifyConnectionError = createClassifier([
     /\bx509: |bad certificate|\btls: .*(?:certificate|does not match|handshake failure|protocol version|does not look like|oversized record)|HTTP response to HTTPS client/,
     'certificate',
   ],
+  // etcd rejects a name that `--peer-cert-allowed-cn` or `--peer-cert-allowed-hostname` does not list.
+  [/(?:CommonName|client certificate) authentication failed/, 'certificate'],
   [/cluster ID (?:mismatch|\S+ doesn't match)/i, 'cluster-mismatch'],
   [/was permanently removed from the cluster/, 'membership'],
 ]);

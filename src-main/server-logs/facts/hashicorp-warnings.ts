@@ -96,6 +96,13 @@ const AGENTS: readonly WarningForm[] = [
       /^(?<error>error (?:starting agent: (?:server setup failed|Failed to start Consul server)|initializing (?:listener of type|storage of type raft|core:)).*)/,
     about: 'fatal',
   },
+  // Consul and Nomad accept a Raft connection only from a certificate with the name of a server. The line has the
+  // port from which the peer dialled, so it does not identify a member.
+  {
+    message:
+      /^(?<error>a TLS certificate with a CommonName of \S+ is required|AuthorizeServerConn failed certificate validation(?: for certificate with a \S+ of [^\s:]+)?|unauthorized raft connection)/,
+    about: 'certificate',
+  },
   // A new server has no stored keys until it is initialized.
   { message: /^failed to unseal core(?!: stored unseal keys are supported)/, about: 'sealed' },
   { message: /(?<error>No cluster leader)/, about: 'no-leader', isCommon: true },

@@ -28,6 +28,14 @@ const PRODUCT_COMPONENTS: Clues<string> = [
   [/^(?:agent\.server\b|consul\.(?:rpc|fsm)$)/, 'Consul'],
 ];
 
+/** Matches the tags of the supported programs. Their clients and tools may have the same ones. */
+const SERVER_TAG =
+  /\b(?:etcd|k3s|rke2|k0s|consul|nomad|vault|tikv|pd-server|cockroach|orderer|dgraph|dockerd|influxd|rqlited)\S*$/;
+
+export function hasServerTag(origin: string): boolean {
+  return SERVER_TAG.test(origin);
+}
+
 export function guessSystem(origin: string): LogSourceSystem | undefined {
   return origin === '' ? undefined : findGuess(SYSTEM_TAGS, [origin]);
 }

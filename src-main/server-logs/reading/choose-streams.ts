@@ -29,6 +29,7 @@ export function chooseStreams(files: readonly ScannedFile[]): ChosenStream[] {
   const logs = sortLongestFirst(files.flatMap((file) => (file.kills.length > 0 ? [] : file.streams))).filter(
     ({ isLog }) => isLog,
   );
+  if (!logs.some(({ isUnderstood }) => isUnderstood)) return [];
   const dated = logs.filter(({ isUntimed }) => !isUntimed);
   return (dated.length > 0 ? dropUnnamed(dated, files) : logs.slice(0, 1))
     .slice(0, UNKNOWN_STREAMS_MAX)

@@ -3,6 +3,7 @@ import type { ServerLogDetector } from '../../formats/detect-format.ts';
 import { ExchangeError } from '../../formats/files/exchange-error.ts';
 import { findLineWriter } from '../facts/line-writer.ts';
 import { recognizeLine, SUPPORTED_SERVERS } from '../facts/log-system.ts';
+import { hasServerTag } from '../facts/program-clues.ts';
 import { FAILURE, findLevel } from '../lines/levels.ts';
 import { recognizeUnsupportedSystem, UNSUPPORTED_LINES_MAX } from './other-systems.ts';
 import { readLogRecords } from './records.ts';
@@ -40,6 +41,15 @@ export function isLogLine({ line, stamp, wrapper }: UnwrappedLine, text: string)
   if (line.level !== undefined || stamp !== undefined) return true;
   if (wrapper.hasProcess === true || findLevel(text) !== undefined) return true;
   return LEADING_TIME.test(text) && FAILURE.test(text);
+}
+
+/**
+ * True if the line has the syslog tag of a supported server, or a level and a component in a format that they use.
+ * That may be all that the log of a quiet server shows, such as that of a Vault which only revokes leases.
+ */
+export function hasServerFormat({ line, syntax, wrapper }: UnwrappedLine): boolean {
+  const hasComponent = line.part !== '' || line.format !== undefined || 'caller' in line.fields;
+  return (syntax !== 'bare' && line.level !== undefined && hasComponent) || hasServerTag(wrapper.origin);
 }
 
 function isIdentifying({ line }: UnwrappedLine): boolean {

@@ -15,7 +15,7 @@ import type { RecognizedLine } from '../facts/log-system.ts';
 import { guessProduct } from '../facts/program-clues.ts';
 import type { LineTime } from '../lines/log-line.ts';
 import type { WrapperTimestamp } from '../lines/timestamps.ts';
-import { isLogLine } from './detect-logs.ts';
+import { hasServerFormat, isLogLine } from './detect-logs.ts';
 import type { ProcessClues } from './host-kills.ts';
 import { LineClock } from './line-clock.ts';
 import { ALL_LAYOUTS, BARE_LAYOUT, getLayout, type Layouts } from './line-layouts.ts';
@@ -65,6 +65,8 @@ export class LineStream implements ProcessClues {
   lines = 0;
   /** True if a logger wrote at least one of the lines. */
   isLog = false;
+  /** True if at least one line has facts, or is in the format of a supported server. */
+  isUnderstood = false;
   readonly distributionClues = new Set<DistributionClue>();
   readonly #store: LineStore;
   readonly #origin: string;
@@ -148,6 +150,7 @@ export class LineStream implements ProcessClues {
     this.lines++;
     if (unwrapped.syntax === 'bare') this.addFrame(unwrapped.line.message);
     this.isLog ||= isLogLine(unwrapped, text);
+    this.isUnderstood ||= (known?.facts.length ?? 0) > 0 || hasServerFormat(unwrapped);
     const clue = findDistributionClue(unwrapped.line, text, known);
     if (clue !== undefined) this.distributionClues.add(clue);
     if (!this.samples.has(layout))

@@ -192,12 +192,13 @@ function explainNoLogs(files: readonly ScannedFile[], inputs: readonly InputFile
   const kill = files.flatMap(({ kills }) => kills).at(-1)?.source;
   if (kill !== undefined && files.every(({ unsupported }) => unsupported === undefined))
     return `${kill.file} is the log of a host, so add the nodes' own logs. Its last kill of a process is in line ${kill.line}: ${replaceUnprintable(kill.text)}`;
-  const telling =
-    files.find(({ unsupported }) => unsupported !== undefined) ??
-    (inputs.length === 1 ? files[0] : undefined);
+  const other = files.find(({ unsupported }) => unsupported !== undefined);
+  const given = [...new Set(inputs.map(({ label }) => label.split('/')[0]))].slice(0, 3).join(', ');
+  if (other === undefined && files.some(({ streams }) => streams.some(({ isLog }) => isLog)))
+    return `No line of ${given} was understood, so nothing was imported. You can import logs from ${SUPPORTED_SERVERS}.`;
+  const telling = other ?? (inputs.length === 1 ? files[0] : undefined);
   if (telling !== undefined) return explainSkipped(telling);
   const unread = inputs.find(({ problem }) => problem !== undefined)?.problem;
   if (unread !== undefined) return unread;
-  const given = [...new Set(inputs.map(({ label }) => label.split('/')[0]))].slice(0, 3).join(', ');
   return `No file in ${given} is a client history or contains log lines from ${SUPPORTED_SERVERS}.`;
 }

@@ -147,12 +147,15 @@ function describe({
   return { message, level, meanings, ...(level !== 'fatal' && judgeMessage(message)) };
 }
 
-/** Keeps the gravest and most frequent messages, those of members first. The rest become one message per level. */
+/** Keeps the gravest, the known and the most frequent messages, those of members first. The rest become one message per level. */
 function limitMessages(all: readonly LoggedMessage[]): LoggedMessage[] {
   const rank = ({ level, spans }: LoggedMessage): number =>
     LOG_LEVELS.indexOf(level) + (spans.length > 0 ? 2 : 0);
   const encoder = new TextEncoder();
-  const sorted = all.toSorted((a, b) => rank(b) - rank(a) || b.count - a.count);
+  const sorted = all.toSorted(
+    (a, b) =>
+      rank(b) - rank(a) || Math.sign(b.meanings.length) - Math.sign(a.meanings.length) || b.count - a.count,
+  );
   let bytes = 0;
   const named = sorted.filter(({ message }) => message !== OTHER_MESSAGES);
   const kept = named

@@ -4,7 +4,7 @@ import type { ServerWarning } from '../model/server-warnings.ts';
 import { formatDuration } from '../../text/time-format.ts';
 
 /** The singular and plural description of each warning. */
-const WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: string]>> = {
+export const WARNING_WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: string]>> = {
   'slow-disk': ['a slow disk write', 'slow disk writes'],
   'slow-apply': ['a request that was slow to apply', 'requests that were slow to apply'],
   'slow-heartbeat': ['a late heartbeat', 'late heartbeats'],
@@ -81,6 +81,20 @@ const PEER_WORDS: Partial<Record<ServerWarningKind, string>> = {
   'peer-removed': 'of',
 };
 
+export function isServerWarningKind(text: string): text is ServerWarningKind {
+  return Object.hasOwn(WARNING_WORDS, text);
+}
+
+/** Returns the object of "reports", such as `a clock difference with n2`. */
+export function nameServerWarning(about: ServerWarningKind, peer?: string, noRoute = false): string {
+  const [one] = noRoute ? NO_ROUTE_WORDS : WARNING_WORDS[about];
+  return one + formatPeer(about, peer);
+}
+
+function formatPeer(about: ServerWarningKind, peer: string | undefined): string {
+  return peer === undefined ? '' : ` ${PEER_WORDS[about] ?? 'from'} ${peer}`;
+}
+
 type DescribedWarning = Pick<
   ServerWarning,
   'source' | 'about' | 'times' | 'forNs' | 'worstNs' | 'peer' | 'noRoute' | 'error'
@@ -90,9 +104,9 @@ export function describeServerWarning(
   { source, about, times, forNs, worstNs, peer, noRoute, error }: DescribedWarning,
   verb: 'reports' | 'reported' = 'reports',
 ): string {
-  const [one, several] = noRoute ? NO_ROUTE_WORDS : WORDS[about];
+  const [one, several] = noRoute ? NO_ROUTE_WORDS : WARNING_WORDS[about];
   const what = times === 1 ? one : `${times} ${several}`;
-  const whom = peer === undefined ? '' : ` ${PEER_WORDS[about] ?? 'from'} ${peer}`;
+  const whom = formatPeer(about, peer);
   const during = times === 1 || forNs < 1e9 ? '' : ` within ${formatDuration(forNs)}`;
   const worst = worstNs === undefined ? '' : `, ${times === 1 ? '' : 'at worst '}${formatDuration(worstNs)}`;
   return `${source} ${verb} ${what}${whom}${during}${worst}${error === undefined ? '' : ` (${error})`}`;

@@ -36,6 +36,7 @@ function toggle(index: number): void {
           <td class="max-sm:order-last max-sm:basis-full max-sm:!pt-0">
             <p class="mono">{{ replaceUnprintable(row.message) }}</p>
             <p class="text-t2">{{ row.note }}</p>
+            <p v-if="row.explanation">{{ replaceUnprintable(row.explanation) }}</p>
           </td>
           <td class="font-semibold">{{ replaceUnprintable(row.who) }}</td>
           <td class="text-right tabular-nums">{{ formatCount(row.count) }}</td>

@@ -26,6 +26,45 @@ it.each([
   ['meta [1 22 3 4] of web-12 was defaced', 'meta [‹n›] of web-‹n› was defaced'],
 ])('masks %s', (text, masked) => expect(maskMessage(text)).toBe(masked));
 
+describe('warnings that the lab recognises', () => {
+  const drift = (second, by) =>
+    line(second, 'warn', 'prober found high clock drift', { 'remote-peer-id': 'b2', 'clock-drift': by });
+
+  it('get their peer, their worst value and a check, even without an incident', async () => {
+    const { summary, info } = await diagnose({
+      elm: calm(drift(100, '4s'), drift(130, '5.5s'), line(200, 'warn', 'the widget is loose')),
+    });
+    expect(summary.incidents).toEqual([]);
+    expect(summary.headline).toMatch(
+      /no incident, but 2 warnings report a clock difference with b2 \(up to 5\.50 s\), and the lab cannot explain 1 warning$/,
+    );
+    expect(formatDiagnosis(summary, info, []).replaceAll(/\s+/g, ' ')).toContain(
+      'What to check: Whether all nodes synchronize their clocks',
+    );
+  });
+
+  it('are kept if there are too many messages to list', async () => {
+    const noise = range(800, (n) => line(1 + n / 2, 'warn', distinctWords(n % 400, 5)));
+    const { otherWarnings } = await summarize(noise, drift(500, '4s'));
+    expect(otherWarnings.filter(({ explanation }) => explanation)).toMatchObject([{ count: 1 }]);
+  });
+
+  it.each([
+    'agent.server.rpc: a TLS certificate with a CommonName of server.dc2.consul is required for this operation: from=10.0.0.2:50114 operation="raft RPC"',
+    'agent.server.rpc: AuthorizeServerConn failed certificate validation for certificate with a SAN.DNSName of server.dc2.consul: x509: bad name: from=10.0.0.2:50114',
+    'nomad.rpc: unauthorized raft connection: remote_addr=10.0.0.2:50114 required_hostname=server.eu.nomad',
+  ])('show a misconfiguration if a certificate has the wrong name: %s', async (rejection) => {
+    const raft = rejection.replace(/rpc: .*/, 'raft');
+    const log = range(5, (n) => [
+      `2026-05-01T10:00:${n}0.000Z [INFO]  ${raft}: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=${7 + n}`,
+      `2026-05-01T10:00:${n}3.000Z [WARN]  ${rejection}`,
+    ]);
+    const { summary } = await diagnose({ elm: log.flat().join('\n') });
+    expect(summary.incidents.map(({ causes }) => causes[0].kind)).toEqual(['misconfiguration']);
+    expect(summary.otherWarnings).toEqual([]);
+  });
+});
+
 describe('warnings that no table knows', () => {
   it('are grouped, with errors and new messages before steady noise', async () => {
     const { summary, info } = await diagnose({
@@ -64,7 +103,7 @@ describe('warnings that no table knows', () => {
     ['simple token is not cryptographically signed', ''],
     ['the widget is loose', ', but the lab cannot explain 1 warning'],
     ['lost TCP streaming connection with remote peer', ', but the lab cannot explain 1 warning'],
-    ['apply request took too long', ', but the lab cannot explain 1 warning'],
+    ['apply request took too long', ', but 1 warning reports a request that was slow to apply'],
   ])('prevent an all-clear unless they are harmless: %s', async (message, reservation) => {
     const { headline } = await summarize(line(300, 'warn', message));
     expect(headline).toBe(`These etcd logs cover 10 min and record no incident${reservation}`);
@@ -101,10 +140,12 @@ describe('warnings that no table knows', () => {
     '10.0.0.7: user: warning: [2026-05-01T10:00:0#.5Z]: ',
     '[2026-05-01 10:00:0#] ',
     'May  1 10:00:0# elm init: ',
-  ])('are listed from lines in the unknown format "%s"', async (prefix) => {
+  ])('are listed from lines in the unknown format "%s", if another line is understood', async (prefix) => {
     const messages = ['task started', 'task failed with code 137'];
     const log = range(6, (n) => prefix.replace('#', n) + messages[n % 2]).join('\n');
-    expect((await diagnose({ log })).summary.otherWarnings).toMatchObject([
+    expect(await diagnose({ log })).toBeUndefined();
+    const understood = '2026-05-01T10:00:00.000Z [INFO]  expiration: revoked lease';
+    expect((await diagnose({ log, understood })).summary.otherWarnings).toMatchObject([
       { count: 3, example: messages[1] },
     ]);
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { recognizeLine } from '../../../src-main/server-logs/facts/log-system.ts';
 import { unwrapLine } from '../../../src-main/server-logs/reading/unwrap.ts';
+import { diagnose } from '../../servers/causes/diagnose.ts';
 
 /** A line, and its warnings as `KIND[ PEER][ DURATION]`. A question mark follows a peer that may be an outsider. */
 type Row = readonly [line: string, warnings: string];
@@ -181,6 +182,7 @@ const FORMS: Record<string, readonly Row[]> = {
     ['raft2026/05/01 10:00:00 PANIC: tocommit(9) is out of range [lastIndex(0)]', 'damaged-data, fatal'],
   ],
   'hashicorp/raft': [
+    [hclog('unauthorized raft connection: remote_addr=10.0.0.2:50114', 'nomad.rpc'), 'certificate'],
     [hclog('failed to contact: server-id=bob time=2.5s'), 'peer-silent bob 2500'],
     [hclogJson('failed to contact', { 'server-id': 'bob', time: 2_500_000_000 }), 'peer-silent bob 2500'],
     [hclog('failed to contact quorum of nodes, stepping down'), ''],
@@ -375,12 +377,23 @@ describe.each(Object.entries(FORMS))('the warnings of %s', (_system, rows) => {
   });
 });
 
+it.each(Object.entries(FORMS))('no warning of %s is unexplained in a diagnosis', async (_system, rows) => {
+  for (const [line] of rows.filter(([, warnings]) => warnings !== '')) {
+    const { otherWarnings, infoFailures } = (await diagnose({ elm: line })).summary;
+    expect(
+      [...otherWarnings, ...infoFailures].filter(({ explanation }) => !explanation),
+      line,
+    ).toEqual([]);
+  }
+});
+
 it.each([
   ['dial tcp 10.0.0.2:2380: connect: no route to host', 'peer-timeout'],
   ['net/http: TLS handshake timeout', 'peer-timeout'],
   ['dial tcp: lookup bob on 10.0.0.53:53: read udp 10.0.0.1:9->10.0.0.53:53: i/o timeout', 'peer-unresolved'],
   ['x509: certificate has expired or is not yet valid', 'certificate'],
   ['failed to dial b2 on stream Message (cluster ID mismatch)', 'cluster-mismatch'],
+  ['CommonName authentication failed', 'certificate'],
   ['unexpected EOF', undefined],
   ['read tcp 10.0.0.1:9->10.0.0.2:2380: read: connection reset by peer', undefined],
   ['context canceled', undefined],

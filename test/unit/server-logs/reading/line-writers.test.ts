@@ -25,12 +25,27 @@ describe('a log without a known message', () => {
     ['CockroachDB', 'W260501 10:00:03.250000 1 kv/store.go:3 ⋮ [n1] 2  something new'],
     ['unknown', `==> Starting Consul agent...\nServer: false\n${TIME} [WARN]  agent: something new`],
     ['unknown', zap('warn', 'v3@v3.5.9/retry_interceptor.go:62', 'slow fdatasync')],
-    ['unknown', '2026-05-01 10:00:03,250 ERROR shop: closed'],
+    ['unknown', `${TIME} [INFO]  expiration: revoked lease: lease_id=pki/1`],
+    ['unknown', '[2026/05/01 10:00:03.250 +00:00] [INFO] [grpc_service.go:1] ["updated the safe point"]'],
     ['etcd', 'May  1 10:00:03 ada etcd[3]: something new'],
-    ['unknown', 'May  1 10:00:03 ada cron[3]: job started'],
+    ['unknown', 'May  1 10:00:03 ada consul[3]: agent: Synced node info'],
   ])('is imported as %s: %j', async (system, text) => {
     const { summary } = await folder.imported(folder.write('log', text));
     expect(summary?.files.map((file) => file.system)).toEqual([system]);
+  });
+
+  it.each([
+    '2026-05-01 10:00:03,250 ERROR shop: closed',
+    'May  1 10:00:03 ada cron[3]: job started',
+    `{"level":"info","time":"${TIME}","msg":"sold"}`,
+    // Two logs for ShiViz.
+    '2026/05/01 10:00:03 sends a request\nclient {"client":1}',
+    '[2026-05-01 10:00:03,250 shop.Till] WARN no reply\ntill {"till":2, "store":1}',
+  ])('is refused if no line is understood: %j', async (text) => {
+    for (const format of ['auto', 'server-logs'] as const)
+      await expect(folder.imported(folder.write('log', text), format)).rejects.toThrow(
+        /^No line of \d+\.log was understood, so nothing was imported\. You can import logs from etcd/,
+      );
   });
 
   it.each(['# Notes\nAn ERROR is bad.', `time,price\n${TIME},3`, '{"name":"shop","data":[{"id":1}]}'])(
