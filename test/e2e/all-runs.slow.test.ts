@@ -1,4 +1,4 @@
-/** Tests the list of all runs, and double clicks on its buttons. */
+/** Tests the list of all runs, and double clicks on buttons. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +8,7 @@ import type { Locator } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { inWindow } from './harness/every-window.ts';
 import { openAllRuns, openAllScenarios } from './harness/home.ts';
+import { goToReadyMade } from './harness/navigation.ts';
 import { WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 import { cli } from './harness/recorded-crash.ts';
@@ -88,5 +89,21 @@ inWindow('browser', 'a double click', (open) => {
       .getByRole('dialog', { name: 'Free up space' })
       .getByRole('button', { name: /^(Cancel|Close)/ })
       .click();
+  });
+
+  it('on Resume starts an experiment once', async () => {
+    const { page } = await open();
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await goToReadyMade(page);
+    const question = page.getByRole('listitem', { name: 'How long does an election take?' });
+    await question.getByRole('button', { name: 'Options' }).click();
+    await page.getByLabel('Trials per configuration').fill('1000');
+    await page.keyboard.press('Enter');
+    await button('Stop').click(WAIT);
+    await button('Resume').dblclick(WAIT);
+    await button('Stop').waitFor(WAIT);
+    await expect.poll(() => page.getByText('is already running').count()).toBe(0);
+    await button('Stop').click();
+    await button('Resume').waitFor(WAIT);
   });
 });

@@ -40,6 +40,8 @@ import {
   formatLocationQuery,
 } from '../../../src-renderer/features/places/location-store.ts';
 import { useComparisonRunStore } from '../../../src-renderer/stores/other-run.ts';
+import { createUnreadableRunSummary } from '../../../src-main/api/run-summary.ts';
+import { useRunsStore } from '../../../src-renderer/stores/runs.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
@@ -498,10 +500,16 @@ describe('a link to a comparison', () => {
     openWindow().lab.setRuns(summary());
     const compare = useCompareStore();
     await expect(compare.start(RUN, RUN)).rejects.toThrow('with itself');
-    for (const id of ['one', 'two', 'three']) compare.choose(id, true);
+    const runs = useRunsStore();
+    for (const id of ['one', 'two', 'three']) {
+      runs.put({ ...createUnreadableRunSummary(id, ''), status: 'complete' });
+      compare.choose(id, true);
+    }
     expect(compare.chosen).toEqual(['two', 'three']);
     compare.choose('two', false);
     expect(compare.chosen).toEqual(['three']);
+    runs.drop('three');
+    expect(compare.chosen).toEqual([]);
   });
 });
 
