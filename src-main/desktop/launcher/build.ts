@@ -7,7 +7,6 @@ import { spawn } from 'node:child_process';
 import { mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { openDatabase } from '../../trace/sqlite.ts';
 
 const STAMP = 'out/.built-from';
 const LOCK = 'node_modules/.build-lock';
@@ -88,6 +87,8 @@ export function build(root: string): Promise<string> {
  * which the operating system releases however its process ends.
  */
 async function withBuildLock(root: string, work: () => Promise<string>): Promise<string> {
+  // The `prepare` script loads this file even if no package is installed.
+  const { openDatabase } = await import('../../trace/sqlite.ts');
   const lock = openDatabase(path.join(root, LOCK), { lockTimeoutMs: 0 });
   try {
     while (!lock.inTransaction) {
