@@ -262,6 +262,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       zapLine(1, 'warn', 'simple token is not cryptographically signed'),
       ...repeat(120, (n) => zapLine(5 * n + 1, 'warn', `client 10.0.0.${n}:80 closed its stream`)),
       ...repeat(20, (n) => zapLine(410 + 10 * n, 'error', `failed to rotate <b>segment</b> ${n}`)),
+      zapLine(300, 'warn', 'prober found high clock drift', { 'remote-peer-id': 'b2', 'clock-drift': '4s' }),
     ];
     const log = path.join(folder, 'elm.log');
     writeFileSync(log, lines.sort().join('\n'));
@@ -272,6 +273,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     const row = page.getByRole('row').filter({ hasText: 'failed to rotate <b>segment</b> ‹n›' });
     await row.getByRole('button', { name: 'lines' }).click({ timeout: WAIT_MS });
     await page.getByText('<b>segment</b> 19').waitFor();
+    await page.getByText('This reports a clock difference with b2 (up to 4.00 s)').waitFor();
     await expectAccessible(page);
     await takeScreenshot(window, 'other-warnings');
   });
