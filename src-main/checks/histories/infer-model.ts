@@ -2,6 +2,7 @@
  * Infers which data type (register, queue, set and so on) a history tests, from the calls that its clients
  * made and the results they received.
  */
+import { EdnNumeral } from '../../formats/history/edn.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import { getCanonicalCallName, UnsupportedCallError, type HistoryCall } from './history-call.ts';
 import { isTransactional, parseTransactionStepType, getTransactionSteps } from './transactions.ts';
@@ -73,7 +74,9 @@ function inferSetOrCounter(calls: readonly HistoryCall[]): string {
   const reads = calls.filter(
     (call) => getCanonicalCallName(call) === 'read' && call.outcome === 'ok' && call.gave !== null,
   );
-  const number = reads.find(({ gave }) => typeof gave === 'number');
+  const number = reads.find(
+    ({ gave }) => typeof gave === 'number' || (gave instanceof EdnNumeral && /^-?\d+$/.test(gave.text)),
+  );
   if (number === undefined) return 'set';
   if (reads.some(({ gave }) => toModelValueList(gave) !== undefined))
     throw new UnsupportedCallError(

@@ -72,7 +72,24 @@ export function convertCallsToModelOperations(
   if (model === undefined)
     throw new InitialValueError(`The ${name} model has a fixed initial state. Remove --initial.`);
   const operations = calls.flatMap((call) => operationOf(call, model, keys) ?? []);
+  if (name === 'counter') requireExactSums(calls, Number(initial ?? 0));
   return { model, isFitted: name !== asked, operations };
+}
+
+/** A counter adds JavaScript numbers, so a sum beyond 2^53 would be rounded and could give a wrong verdict. */
+function requireExactSums(calls: readonly HistoryCall[], initial: number): void {
+  const bounds = new Map<string | undefined, number>();
+  for (const call of calls) {
+    if (call.f !== 'add' || call.outcome === 'fail') continue;
+    const size = typeof call.asked === 'number' ? Math.abs(call.asked) : NaN;
+    const bound = (bounds.get(call.key) ?? Math.abs(initial)) + size;
+    if (!Number.isInteger(size) || !Number.isSafeInteger(bound))
+      throw new UnsupportedCallError(
+        call,
+        `adds ${toCanonicalEdn(call.asked)}, but a counter accepts only integers whose sizes add up to less than 2^53`,
+      );
+    bounds.set(call.key, bound);
+  }
 }
 
 /**
@@ -143,12 +160,6 @@ function argumentsOf(
       return { expected, value };
     }
     case 'add':
-      if (model.name === 'counter' && !Number.isSafeInteger(call.asked))
-        throw new UnsupportedCallError(
-          call,
-          `adds ${toCanonicalEdn(call.asked)}, but a counter accepts only integers`,
-        );
-      return { value: toModelValue(call.asked) };
     case 'write':
     case 'append':
     case 'enqueue':

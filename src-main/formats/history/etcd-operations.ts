@@ -121,7 +121,7 @@ class KnownStore {
   readonly #put = new Set<string>();
   readonly #atRevision = new Map<string, string>();
   /** For each lease, all keys that were ever written with it. */
-  readonly #leased = new Map<number, Set<string>>();
+  readonly #leased = new Map<string, Set<string>>();
 
   constructor(records: readonly EtcdRecord[]) {
     const keys = new Set<string>();
@@ -135,7 +135,7 @@ class KnownStore {
         this.#put.add(placeOf(put.key, put.value));
         this.#atRevision.set(placeOf(put.key, String(record.answer.revision)), put.value);
         const leased = this.#leased.get(put.lease) ?? new Set();
-        if (put.lease !== 0) this.#leased.set(put.lease, leased.add(put.key));
+        if (put.lease !== '0') this.#leased.set(put.lease, leased.add(put.key));
       }
     }
     this.#keys = [...keys].sort();
@@ -176,7 +176,7 @@ class KnownStore {
     const nothing = { asked: [], gave: [], isCertain };
     // The record does not say which keys were still attached to the revoked lease, so each of them may have
     // been deleted.
-    const freed = answer.isRefused ? [] : [...(this.#leased.get(revokes ?? 0) ?? [])];
+    const freed = answer.isRefused ? [] : [...(this.#leased.get(revokes ?? '0') ?? [])];
     return [nothing, ...freed.map((key) => uncertainEffect([WRITE, key, null]))];
   }
 

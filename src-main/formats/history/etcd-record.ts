@@ -3,6 +3,7 @@
  * return times.
  */
 import { z } from 'zod';
+import { EdnNumeral } from './edn.ts';
 import { parseJsonLine, createLineError } from '../files/json-line.ts';
 import type { NumberedLine } from '../files/lines.ts';
 
@@ -35,7 +36,7 @@ export interface EtcdRecord {
         }
       | undefined;
     /** The id of the lease that the request revokes. */
-    readonly revokes: number | undefined;
+    readonly revokes: string | undefined;
   };
   readonly answer: {
     /**
@@ -54,6 +55,10 @@ export interface EtcdRecord {
 }
 
 const whole = z.number().default(0);
+/** A lease id has 64 bits, so it is kept as text. `0` means no lease. */
+const leaseId = z
+  .union([z.number().transform(String), z.instanceof(EdnNumeral).transform((id) => id.text)])
+  .default('0');
 const text = z.string().default('');
 const list = <Item extends z.ZodType>(item: Item) =>
   z
@@ -74,7 +79,7 @@ const stepSchema = z
   .object({
     Type: z.enum(['range-operation', 'put-operation', 'delete-operation']),
     Range: maybe(rangeSchema),
-    Put: maybe(z.object({ Key: z.string(), Value: valueSchema, LeaseID: whole })),
+    Put: maybe(z.object({ Key: z.string(), Value: valueSchema, LeaseID: leaseId })),
     Delete: maybe(z.object({ Key: z.string() })),
   })
   .transform(({ Type, Range, Put, Delete }) => ({
@@ -104,7 +109,7 @@ const recordSchema = z.object({
         OperationsOnFailure: list(stepSchema),
       }),
     ),
-    LeaseRevoke: maybe(z.object({ LeaseID: whole })),
+    LeaseRevoke: maybe(z.object({ LeaseID: leaseId })),
   }),
   Call: z.number().int().min(0).max(Number.MAX_SAFE_INTEGER),
   Output: z.object({
@@ -126,7 +131,7 @@ const clientSchema = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
  * @throws ExchangeError that names the line and field of any invalid input.
  */
 export function readEtcdRecord(file: string, line: NumberedLine, remedy: string): EtcdRecord {
-  const fields = parseJsonLine(file, line, remedy);
+  const fields = parseJsonLine(file, line, remedy, { keepsNumbers: true });
   const read = recordSchema.safeParse(fields);
   const client = clientSchema.safeParse(fields['ClientId'] ?? fields['ClientID']);
   const issue = read.success ? client.error?.issues[0] : read.error.issues[0];

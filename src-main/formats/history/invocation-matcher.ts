@@ -14,7 +14,7 @@ export interface PendingInvocation<Note> {
  * fault injector) has a name.
  */
 export function isClientOp({ process }: HistoryOp): boolean {
-  return /^-?\d{1,15}$/.test(process);
+  return /^-?\d+$/.test(process);
 }
 
 export class InvocationMatcher<Note> {

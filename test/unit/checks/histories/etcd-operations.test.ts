@@ -104,6 +104,22 @@ describe('operations from etcd’s robustness tests', () => {
     expect(await judged(write, swap(0))).toMatchObject({ verdict: 'not-linearizable' });
   });
 
+  it.each([
+    ['7587862072907104257', 'linearizable'],
+    ['7587862072907104258', 'not-linearizable'],
+  ])('tell 64-bit lease ids apart if lease %s is revoked', async (id, verdict) => {
+    const history = text([
+      { at: [10, 20], input: txn(put('a', '6', JSON.rawJSON('7587862072907104257'))), output: done(2) },
+      {
+        at: [30, 40],
+        input: { Type: 'leaseRevoke', LeaseRevoke: { LeaseID: JSON.rawJSON(id) } },
+        output: {},
+      },
+      { at: [50, 60], input: range('a'), output: found(3, {}) },
+    ]);
+    expect(await checkFileAndTrace(folder, folder.write('json', history))).toMatchObject({ verdict });
+  });
+
   it('report no false violation for a lost reply, a revoked lease or a read at an old revision', async () => {
     const lost = {
       client: 3,

@@ -127,6 +127,20 @@ describe('a history and its imported trace', () => {
     expect(await judged(edn(...calls))).toMatchObject({ verdict: 'unknown', model: null, reason });
   });
 
+  it('are unknown for a counter whose sum would be rounded, but not for a large read alone', async () => {
+    const reads = ['read nil -> 0', 'add 9007199254740991', 'add 2', 'read nil -> 9007199254740993'];
+    expect(await judged(edn(...reads))).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('less than 2^53'),
+    });
+    expect((await judged(edn('add 2', 'read nil -> 9007199254740993'))).verdict).toBe('not-linearizable');
+  });
+
+  it('include the calls of a process with a 64-bit number', async () => {
+    const history = edn('write 1', 'read nil -> 2').replaceAll(':process 1', ':process 9007199254740993');
+    expect((await judged(history)).verdict).toBe('not-linearizable');
+  });
+
   it('are unknown for a queue that is valid only if it is unordered', async () => {
     const { verdict, reason } = await judged(edn('enqueue 1', 'enqueue 2', 'dequeue nil -> 2'));
     expect(verdict).toBe('unknown');
