@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
-import { build, type InlineConfig, type Plugin } from 'vite';
+import { build, normalizePath, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { precomputeModule, PRECOMPUTED_MODULE } from './src-main/desktop/launcher/precompute.ts';
 import { hashTrialSources } from './src-main/experiments/trials/code-identity.ts';
 
@@ -22,17 +23,9 @@ const BROWSER = 'chrome130';
 const entries = {
   main: source('src-main/desktop/main.ts'),
   cli: source('src-main/cli/main.ts'),
-  node: source('src-main/node/main.ts'),
-  load: source('src-main/systems/load-main.ts'),
   wire: source('src-main/systems/wire/main.ts'),
-  recorder: source('src-main/trace/recorder/main.ts'),
-  'event-writer': source('src-main/trace/recorder/event-writer.ts'),
-  reader: source('src-main/trace/reader/main.ts'),
-  writer: source('src-main/trace/writer/main.ts'),
   exchange: source('src-main/exchange/main.ts'),
   reporter: source('src-main/report/main.ts'),
-  audit: source('src-main/checks/disks/main.ts'),
-  checker: source('src-main/checks/trace/main.ts'),
   'judge-worker': source('src-main/checks/judge/worker.ts'),
   restorer: source('src-main/node/restore/main.ts'),
   author: source('src-main/lab/authoring/main.ts'),
@@ -45,39 +38,114 @@ const entries = {
   'split-votes': source('src-main/experiments/split-votes/worker.ts'),
 };
 
-/** Entry points that every run starts while the user waits. */
-const STARTED_OFTEN: readonly (keyof typeof entries)[] = [
-  'node',
-  'load',
-  'recorder',
-  'reader',
-  'checker',
-  'audit',
-  'writer',
-];
+/** Like `entries`, for the processes and threads that every run starts while the user waits. */
+const standaloneEntries = {
+  node: source('src-main/node/main.ts'),
+  load: source('src-main/systems/load-main.ts'),
+  recorder: source('src-main/trace/recorder/main.ts'),
+  'event-writer': source('src-main/trace/recorder/event-writer.ts'),
+  reader: source('src-main/trace/reader/main.ts'),
+  writer: source('src-main/trace/writer/main.ts'),
+  audit: source('src-main/checks/disks/main.ts'),
+  checker: source('src-main/checks/trace/main.ts'),
+};
+
+/** An installed lab has no other dependency. */
+const NATIVE_PACKAGE = 'better-sqlite3';
+/** Keep the output flat, so that `import.meta.dirname` is `out/main` in every file. */
+const MAIN_OUTPUT = {
+  entryFileNames: '[name].js',
+  chunkFileNames: '[name]-[hash].js',
+  // Doc comments only make the packages larger. Licence comments stay.
+  comments: { jsdoc: false },
+};
+
+/** The modules with which the most common commands start. None of them may have an effect when it is imported. */
+const COMMON_STARTS = [
+  'cli/program.ts',
+  'cli/run-action.ts',
+  'cli/run/scenarios.ts',
+  'cli/exercise-list.ts',
+  'cli/run/run.ts',
+  'cli/runs.ts',
+  'cli/traces/check.ts',
+  'cli/traces/diagnose.ts',
+  'cli/traces/report.ts',
+  'explain/summary/opening/load-run-account.ts',
+  'report/write-report.ts',
+  'scenarios/run-simulated.ts',
+].map((file) => normalizePath(source(`src-main/${file}`)));
 
 /**
- * Bundles each entry again as a standalone file, because finding and linking shared chunks takes a quarter of
- * its startup time.
+ * Returns a function that names a module's chunk after the `starts` that import it, directly or not. The bundler would
+ * do the same for every entry and dynamic import, which leaves one command with hundreds of small chunks to load.
  */
-function withoutSharedChunks(names: readonly string[]): Plugin {
+function groupByImporters(starts: readonly string[]): Rolldown.CodeSplittingNameFunction {
+  let imported: Set<string>[] | undefined;
+  return (id, context) => {
+    imported ??= starts.map((start) => {
+      if (context.getModuleInfo(start) === null) throw new Error(`${start} is not part of the build.`);
+      const found = new Set([start]);
+      for (const one of found)
+        for (const next of context.getModuleInfo(one)?.importedIds ?? []) found.add(next);
+      return found;
+    });
+    const importers = imported.flatMap((found, at) => (found.has(id) ? [at.toString(36)] : []));
+    return importers.length === 0 ? null : `shared-${importers.join('')}`;
+  };
+}
+
+/** Bundles each entry by itself, because finding and linking shared chunks takes a quarter of its startup time. */
+function withoutSharedChunks(inputs: Readonly<Record<string, string>>): Plugin {
   return {
     name: 'without-shared-chunks',
     async writeBundle({ dir = '' }) {
-      for (const name of names) {
+      for (const [name, file] of Object.entries(inputs)) {
         await build({
           configFile: false,
           logLevel: 'warn',
           publicDir: false,
+          plugins: [precomputedModules(), requireExternals()],
+          ssr: { noExternal: true, external: [NATIVE_PACKAGE] },
           build: {
-            ssr: path.join(dir, `${name}.js`),
+            ssr: true,
             target: NODE,
             outDir: dir,
             emptyOutDir: false,
-            rolldownOptions: { output: { entryFileNames: '[name].js', chunkFileNames: `${name}-[hash].js` } },
+            rolldownOptions: {
+              input: { [name]: file },
+              checks: { bundlerTimings: false },
+              output: { ...MAIN_OUTPUT, chunkFileNames: `${name}-[hash].js` },
+            },
           },
         });
       }
+    },
+  };
+}
+
+/**
+ * Loads Node.js's modules and SQLite as `require` does. An `import` evaluates every export, even those that are meant
+ * to load on demand: importing `node:http` loads the whole client of `fetch`.
+ */
+function requireExternals(): Plugin {
+  return {
+    name: 'require-externals',
+    renderChunk: {
+      order: 'post',
+      handler(code) {
+        return code.replaceAll(
+          /^import (?:([\w$]+),? )?(?:(\{[^}]*\}) )?from "([^".]+)";$/gm,
+          (statement, whole: string | undefined, names: string | undefined, id: string) => {
+            if (id !== NATIVE_PACKAGE && !isBuiltin(id)) return statement;
+            const module = isBuiltin(id)
+              ? `globalThis.process.getBuiltinModule("${id}")`
+              : `globalThis.process.getBuiltinModule("node:module").createRequire(import.meta.url)("${id}")`;
+            const patterns = [whole, names?.replaceAll(' as ', ': ')].filter((one) => one !== undefined);
+            return `const ${patterns.map((pattern) => `${pattern} = ${module}`).join(', ')};`;
+          },
+        );
+      },
     },
   };
 }
@@ -213,7 +281,7 @@ function replayViewer(): Plugin {
 
 export default defineConfig({
   main: {
-    plugins: [precomputedModules(), withoutSharedChunks(STARTED_OFTEN), pdfFiles()],
+    plugins: [precomputedModules(), requireExternals(), withoutSharedChunks(standaloneEntries), pdfFiles()],
     define: { BUNDLED_CODE_IDENTITY: JSON.stringify(hashTrialSources(source('src-main'))) },
     build: {
       target: NODE,
@@ -240,15 +308,17 @@ export default defineConfig({
       },
       license: { fileName: 'licences.md' },
       rolldownOptions: {
-        input: entries,
+        // The standalone entries are replaced afterwards. They are here so that their packages' licences are listed.
+        input: { ...entries, ...standaloneEntries },
         // Otherwise every build would warn that the precomputed modules take a few seconds.
         checks: { bundlerTimings: false },
+        preserveEntrySignatures: 'allow-extension',
         output: {
-          // Keep the output flat, so that `import.meta.dirname` is `out/main` in every file.
-          entryFileNames: '[name].js',
-          chunkFileNames: '[name]-[hash].js',
-          // Doc comments only make the packages larger. Licence comments stay.
-          comments: { jsdoc: false },
+          ...MAIN_OUTPUT,
+          codeSplitting: {
+            includeDependenciesRecursively: false,
+            groups: [{ name: groupByImporters(COMMON_STARTS) }],
+          },
         },
       },
     },

@@ -146,7 +146,7 @@ export class SupervisedChildProcess<
       detached: hasOwnSession && process.platform !== 'win32',
       stdio: [stdin, stdout, 'pipe', 'ipc'],
       env: {
-        ...(compileCacheFolder === undefined ? {} : { NODE_COMPILE_CACHE: compileCacheFolder }),
+        NODE_COMPILE_CACHE: compileCacheFolder,
         ...process.env,
         ...(RUN_CHILD_KINDS.has(kind) && shareAwakeClock()),
         ELECTRON_RUN_AS_NODE: '1',

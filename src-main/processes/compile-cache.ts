@@ -1,13 +1,14 @@
 /**
- * The location of Node.js's compile cache. A checkout runs the TypeScript sources directly, and without the
- * cache each process would spend half of its startup time stripping types and compiling.
+ * The location of Node.js's compile cache. Without the cache, each process spends much of its startup time compiling
+ * and, in a checkout, stripping types.
  */
 import path from 'node:path';
 
 /**
- * The folder for Node.js's compile cache. Node.js executes code from it, so it is inside the user's own
- * checkout instead of a shared temporary folder. Undefined in a bundled build, which has little to compile.
+ * Node.js executes code from the cache, so it is stored with the lab's own code instead of in a shared temporary
+ * folder. A new build or an uninstall removes it. Where the folder is read-only, Node.js runs without a cache.
  */
-export const compileCacheFolder = import.meta.filename.endsWith('.ts')
-  ? path.resolve(import.meta.dirname, '../../.cache/compiled')
-  : undefined;
+export const compileCacheFolder: string = path.resolve(
+  import.meta.dirname,
+  import.meta.filename.endsWith('.ts') ? '../../.cache/compiled' : '.cache',
+);

@@ -162,15 +162,18 @@ export async function recordScenario(run: ScenarioRunOptions): Promise<StepsOutc
 
 /**
  * Returns how a run without a window is recorded and checked. The checks run live only if something waits for their
- * findings, or if the run has a duration, which may be too long to check at its end.
+ * findings, or if the run has a duration, which may be too long to check at its end. Otherwise they read the spools at
+ * the end, unless the scenario expects a violation: the trace of such a run is checked anyway.
  */
 export function getHeadlessSettings(
-  run: Pick<ScenarioRunOptions, 'stopAtFinding' | 'endAfterFindingMs' | 'windows' | 'forMs'> = {},
+  run: Pick<ScenarioRunOptions, 'stopAtFinding' | 'endAfterFindingMs' | 'windows' | 'forMs'> &
+    Partial<Pick<ScenarioRunOptions, 'scenario'>> = {},
   checked = true,
 ): Pick<ClusterConfig, 'unwatched' | 'checked'> {
   const isLive =
     run.stopAtFinding === true || (run.endAfterFindingMs ?? run.windows ?? run.forMs) !== undefined;
-  return { unwatched: true, checked: checked && (isLive || 'at-end') };
+  const expectsViolation = run.scenario?.expect.some(({ finding }) => finding !== undefined) === true;
+  return { unwatched: true, checked: checked && (isLive || (!expectsViolation && 'at-end')) };
 }
 
 interface RecordedRun {

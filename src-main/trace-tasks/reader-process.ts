@@ -23,6 +23,8 @@ export interface TraceReaderOptions {
   foreign?: boolean;
   /** The name of the file in error messages. Defaults to its path. */
   name?: string;
+  /** True if all queries come at once, so that the reader's total time matters more than the latency of each. */
+  isBatch?: boolean;
 }
 
 const QUERY_MS_MAX = 15_000;
@@ -132,7 +134,7 @@ export class TraceReaderProcess {
       },
       foreign
         ? { heapMibMax: migrating?.heapMibMax ?? FOREIGN_HEAP_MIB_MAX, flags: FOREIGN_FLAGS }
-        : { flags: LOW_LATENCY_FLAGS },
+        : { flags: options.isBatch === true ? [] : LOW_LATENCY_FLAGS },
     );
     this.#watch = foreign ? new ProcessWatchdog(this.#child) : undefined;
     void this.#child.exited.then((exit) => {

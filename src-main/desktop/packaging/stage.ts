@@ -19,10 +19,15 @@ interface Manifest {
 /** This dependency is not bundled, because it is compiled for each platform. */
 const NATIVE = 'better-sqlite3';
 /**
- * The files not to ship. `.built-from` is specific to this machine, the packaging resources are only
+ * The files not to ship. `.built-from` and the compile cache are specific to this machine, the packaging resources are only
  * needed to build packages, and only the repository's README shows the animation.
  */
-const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging', 'resources/docs/images/election.gif']);
+const LEFT_OUT = new Set([
+  'out/.built-from',
+  'out/main/.cache',
+  'resources/packaging',
+  'resources/docs/images/election.gif',
+]);
 
 /** Empties `folder` and fills it from a finished build. */
 export function stagePackageFiles(root: string, folder: string): void {

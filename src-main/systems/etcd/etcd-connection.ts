@@ -1,4 +1,4 @@
-import { connect, type ClientHttp2Session } from 'node:http2';
+import type { ClientHttp2Session } from 'node:http2';
 import { decodeCommand, isCommandDecodeFailure, type KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { ClientConnection, ClientConnectionEvents, ClientRequest } from '../../node/client/ports.ts';
 import type { PeerAddress } from '../../node/node-messages.ts';
@@ -40,7 +40,8 @@ export class EtcdConnection implements ClientConnection {
 
   start(): void {
     if (this.#hasEnded) return;
-    const session = connect(`http://${LOOPBACK}:${this.#port}`);
+    // Loaded on demand, because every run imports this file, whatever its system.
+    const session = process.getBuiltinModule('node:http2').connect(`http://${LOOPBACK}:${this.#port}`);
     this.#session = session;
     let reason = 'the member closed the connection';
     session.on('error', (error: Error) => (reason = error.message));

@@ -1,4 +1,4 @@
-import { Agent, request, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeCommand, isCommandDecodeFailure, type KeyValueCommand } from '../../consensus/kv/command.ts';
@@ -53,7 +53,9 @@ export class HttpConnection implements ClientConnection {
   readonly #events: ClientConnectionEvents;
   readonly #perform: PerformOperation;
   readonly #linearizableRead: ClientReadMode;
-  readonly #agent = new Agent({ keepAlive: true });
+  /** Loaded on demand, because every run imports this file, whatever its system. */
+  readonly #http = process.getBuiltinModule('node:http');
+  readonly #agent = new this.#http.Agent({ keepAlive: true });
   readonly #api: HttpApi = {
     get: async (path) => (await this.#request('GET', path)).body,
     write: (method, path, body) => this.#request(method, path, body && JSON.stringify(body)),
@@ -123,9 +125,10 @@ export class HttpConnection implements ClientConnection {
     try {
       const [{ statusCode: status, headers }, content] = await new Promise<[IncomingMessage, string]>(
         (resolve, reject) => {
-          request({ host: LOOPBACK, port: this.#port, agent: this.#agent, method, path }, (response) => {
-            text(response).then((all) => resolve([response, all]), reject);
-          })
+          this.#http
+            .request({ host: LOOPBACK, port: this.#port, agent: this.#agent, method, path }, (response) => {
+              text(response).then((all) => resolve([response, all]), reject);
+            })
             .on('error', reject)
             .end(body);
         },

@@ -17,12 +17,12 @@ const NEEDLESS = [
   [
     'the clients',
     'systems/load-main.ts',
-    /^consensus\/(?!kv\/)[^/]+\/|^node\/(disk|host)\/|^better-sqlite3$/,
+    /^consensus\/(?!kv\/)[^/]+\/|^node\/(disk|host)\/|^better-sqlite3$|^node:http2?$/,
   ],
   [
     '`quorum-lab run` on real processes',
     'cli/run/run.ts',
-    /^simulation\/engine\/|^trace\/migrate\/|^better-sqlite3$/,
+    /^simulation\/engine\/|^trace\/migrate\/|^better-sqlite3$|^node:http2?$/,
   ],
 ] as const;
 
