@@ -9,7 +9,8 @@ import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
 import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
-import { TraceRuleChecker } from '../checks/trace/trace-rule-checker.ts';
+import { readProtocolSettings } from '../checks/trace/run-options.ts';
+import { createInvariantChecker, type InvariantChecker } from '../checks/model/checks.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import { WorkKeptError } from '../runtime/finished-work.ts';
 import { SimulatedTraceWriter } from '../simulation/simulated-trace-writer.ts';
@@ -55,8 +56,8 @@ export interface SimulatedTrace {
   readonly scenario: Scenario;
   readonly performed: StepsOutcome;
   readonly cluster: VirtualTimeScenarioRun['cluster'];
-  /** Has received all events of the trace. */
-  readonly rules: TraceRuleChecker;
+  /** Has checked the events of the trace, but is not finished. */
+  readonly rules: InvariantChecker;
   /** Set for a run with many Raft groups. */
   readonly totals?: GroupTotals | undefined;
 }
@@ -147,8 +148,10 @@ async function simulate(run: SimulatedRunOptions, checksGroups: boolean): Promis
   const members = cluster.groupMembers?.[run.group ?? 0] ?? header.nodes;
   await using owned = new AsyncDisposableStack();
   const trace = owned.use(new SimulatedTraceWriter(run.traceFile, { ...header, nodes: [...members] }));
-  const rules = new TraceRuleChecker(trace.database);
-  trace.onWritten = (events) => events.forEach((event) => rules.feed(event));
+  const rules = createInvariantChecker({ facts: readProtocolSettings(trace.database) });
+  trace.onWritten = (events) => {
+    for (const event of events) if (rules.wants(event)) rules.feed(event);
+  };
   const outcome = await staged.perform();
   return Object.assign(owned.move(), { ...outcome, cluster, rules, trace });
 }

@@ -33,10 +33,10 @@ export const DEFAULT_SEARCH_LIMITS: SearchLimits = {
 };
 
 /**
- * How long to search on the calling thread first. Most histories take less time to check than a worker takes
- * to start.
+ * How long to search on the calling thread first. Most histories take less time to check than the workers
+ * take to start and to compile the search again.
  */
-const INLINE_SEARCH_MS = 100;
+const INLINE_SEARCH_MS = 300;
 
 /**
  * The effort (see {@link KeySearchResult}) that the keys share once one of them is found to be

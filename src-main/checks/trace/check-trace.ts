@@ -1,7 +1,7 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
 import { formatUtcTimestamp } from '../../text/utc-time.ts';
 import { formatEventTimestamp } from '../../text/time-format.ts';
-import type { InvariantChecker } from '../model/checks.ts';
+import { createInvariantChecker, type InvariantChecker } from '../model/checks.ts';
 import { UNKNOWN_ROLLBACK, type ForcedCluster } from '../model/forced-clusters.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';
@@ -28,11 +28,11 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { queryFindings, queryChangedRules } from '../../trace/reader/queries/overview.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { readAllEvents } from '../../trace/reader/rows.ts';
+import { countEventsOfKinds, readAllEvents } from '../../trace/reader/rows.ts';
 import { readAnswers, readCitedKey, readContradictionEvidence, readEvidence } from './evidence.ts';
 import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
-import { TraceRuleChecker } from './trace-rule-checker.ts';
+import { readProtocolSettings } from './run-options.ts';
 import { readRecordedVerdicts } from './recorded-verdicts.ts';
 import { readRunSystem } from '../../trace/model/coverage/run-system.ts';
 import { readGroupTally } from '../../trace/reader/read-groups.ts';
@@ -50,8 +50,8 @@ interface CheckOptions {
   readonly asked?: ModelOptions;
   /** Receives progress a few times per second. */
   readonly tell?: (progress: CheckProgress) => void;
-  /** Has received all events while the trace was written, so that they need not be read again. */
-  readonly fed?: TraceRuleChecker | undefined;
+  /** Has received the events that it wants while the trace was written, so that they need not be read again. */
+  readonly fed?: InvariantChecker | undefined;
 }
 
 interface TraceContents extends Omit<TraceCheckResult, 'linearizability' | 'ms'> {
@@ -153,7 +153,7 @@ function withTrace<T>(file: string, foreign: boolean, read: (trace: TraceConnect
 function readTrace(
   trace: TraceConnection,
   tell: (progress: CheckProgress) => void,
-  fed: TraceRuleChecker | undefined,
+  fed: InvariantChecker | undefined,
 ): TraceContents {
   const { database, protocol, coverage } = trace;
   const system = readRunSystem(readRunJsonColumn(database, 'versions'));
@@ -254,21 +254,24 @@ function feedRules(
   trace: TraceConnection,
   untilNs: Nanoseconds,
   tell: (progress: CheckProgress) => void,
-): TraceRuleChecker {
-  const rules = new TraceRuleChecker(trace.database);
+): InvariantChecker {
+  const checks = createInvariantChecker({ facts: readProtocolSettings(trace.database) });
+  // Any message of a user's program can prove what the program did before.
+  const messageTypes = trace.coverage.subject === 'program' ? undefined : checks.evidence;
+  let events = 0;
   let reportedMs = performance.now();
-  for (const event of readAllEvents(trace.database, rules.checks.kinds)) {
-    rules.feed(toDisplayNames(event, trace.displayNames));
-    if (rules.events % EVENTS_PER_CLOCK_CHECK !== 0 || performance.now() - reportedMs < PROGRESS_MS) continue;
+  for (const event of readAllEvents(trace.database, { kinds: checks.kinds, messageTypes })) {
+    checks.feed(toDisplayNames(event, trace.displayNames));
+    if (++events % EVENTS_PER_CLOCK_CHECK !== 0 || performance.now() - reportedMs < PROGRESS_MS) continue;
     reportedMs = performance.now();
     tell({ phase: 'rules', share: Math.min(1, event.atNs / Math.max(untilNs, 1)) });
   }
-  return rules;
+  return checks;
 }
 
 function finishRules(
   trace: TraceConnection,
-  { checks, events }: TraceRuleChecker,
+  checks: InvariantChecker,
 ): Pick<TraceContents, 'rules' | 'events' | 'staleness' | 'explainAnswers'> &
   Pick<InvariantChecker, 'forcedClusters' | 'outside'> {
   const { database } = trace;
@@ -285,7 +288,7 @@ function finishRules(
         findings.filter(({ rule }) => rule === report.rule),
       ),
     ),
-    events,
+    events: countEventsOfKinds(database, checks.kinds),
     staleness: checks.staleness,
     forcedClusters: checks.forcedClusters,
     outside: checks.outside,

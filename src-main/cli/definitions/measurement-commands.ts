@@ -45,7 +45,7 @@ function addExperimentCommand(program: LabCommand): void {
     )
     .option(
       '--against <parameter=value>',
-      'compare all other results with those for this parameter value (default: the first combination that has a median; with --json, the first); may be repeated',
+      'compare all other results with those for this parameter value (default: the first combination that has a median); may be repeated',
       collect,
     )
     .option(

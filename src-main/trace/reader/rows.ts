@@ -98,20 +98,38 @@ export function* readStateChangingEvents(
   for (const row of rows) yield toEvent(row as EventValues);
 }
 
+/** Selects the events of some kinds. If `messageTypes` is set, most `send` events of other types are left out. */
+interface EventSelection {
+  readonly kinds: ReadonlySet<EventKind>;
+  readonly messageTypes?: readonly string[] | undefined;
+}
+
 /**
- * Yields all events in order, or all of the given kinds, holding only one row in memory at a time. For rare kinds,
- * {@link readEventsOfKinds} is faster.
+ * Yields the events in order, holding only one row in memory at a time. For rare kinds, {@link readEventsOfKinds} is
+ * faster.
  */
-export function* readAllEvents(
-  database: SqliteDatabase,
-  kinds?: ReadonlySet<EventKind>,
-): Generator<TraceEvent> {
-  const filter = kinds === undefined ? '' : `WHERE kind IN (${[...kinds].map(() => '?').join(', ')})`;
+export function* readAllEvents(database: SqliteDatabase, selection?: EventSelection): Generator<TraceEvent> {
+  const { kinds, messageTypes } = selection ?? {};
+  const conditions = ['TRUE'];
+  if (kinds) conditions.push(`kind IN (${[...kinds].map(() => '?').join(', ')})`);
+  // Searching the text is much faster than parsing it.
+  if (messageTypes)
+    conditions.push(`(${["kind <> 'send'", ...messageTypes.map(() => 'instr(body, ?)')].join(' OR ')})`);
   const rows = database
-    .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${filter} ${ORDER_BY_TIME}`)
+    .prepare(
+      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time WHERE ${conditions.join(' AND ')} ${ORDER_BY_TIME}`,
+    )
     .raw()
-    .iterate(...(kinds ?? []));
+    .iterate(...(kinds ?? []), ...(messageTypes ?? []).map((type) => JSON.stringify(type)));
   for (const row of rows) yield toEvent(row as EventValues);
+}
+
+export function countEventsOfKinds(database: SqliteDatabase, kinds: ReadonlySet<EventKind>): number {
+  const marks = [...kinds].map(() => '?').join(', ');
+  return database
+    .prepare(`SELECT count(*) FROM event INDEXED BY event_by_kind WHERE kind IN (${marks})`)
+    .pluck()
+    .get(...kinds) as number;
 }
 
 /** Yields the events of the given kinds, in order. */
