@@ -44,9 +44,9 @@ function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): numb
       .prepare(
         `SELECT source, incarnation, seq FROM (
           SELECT source, incarnation, seq, at_ns FROM main.event
-            WHERE (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${there} EXCEPT ${here}))
+            WHERE at_ns <= :atNs AND (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${there} EXCEPT ${here}))
           UNION ALL SELECT source, incarnation, seq, at_ns FROM replayed.event
-            WHERE (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${here} EXCEPT ${there})))
+            WHERE at_ns <= :atNs AND (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${here} EXCEPT ${there})))
         ORDER BY at_ns, source, incarnation, seq LIMIT 1`,
       )
       .get({ atNs }) as { source: string; incarnation: number; seq: number } | undefined;

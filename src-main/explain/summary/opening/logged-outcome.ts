@@ -19,7 +19,7 @@ import { endsWithMismatch, findUnresolved, stopsWrites } from './recovery.ts';
 import { describeLaterErrors } from '../unexplained-warnings.ts';
 import { spellCount } from '../../../text/words.ts';
 
-const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+const DAY = { day: 'numeric', month: 'long', timeZone: 'UTC' } as const;
 const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
   'leader-lost': 'the loss of a leader',
   'no-leader': 'a time without a working leader',
@@ -119,7 +119,10 @@ function formatSpan(fromNs: number, toNs: number, info: TraceInfo): string {
     return formatRunTime(info, fromNs) === formatRunTime(info, toNs)
       ? `at ${formatRunTime(info, fromNs)}`
       : `between ${formatRunTime(info, fromNs)} and ${formatRunTime(info, toNs)}`;
-  const [day, clock] = [(iso: string) => DAY.format(new Date(iso)), (iso: string) => iso.slice(11, 16)];
+  const [day, clock] = [
+    (iso: string) => new Date(iso).toLocaleDateString('en-GB', DAY),
+    (iso: string) => iso.slice(11, 16),
+  ];
   if (from.slice(0, 10) !== to.slice(0, 10))
     return `between ${day(from)} ${clock(from)} and ${day(to)} ${clock(to)} UTC`;
   return `on ${day(from)} ${clock(from) === clock(to) ? `at ${clock(from)}` : `between ${clock(from)} and ${clock(to)}`} UTC`;
