@@ -28,7 +28,7 @@ export class TraceTables {
   readonly #gaps: GapCounts;
   readonly #setCounts: SqliteStatement;
 
-  /** @param builder Set if nobody reads the trace before it is complete. */
+  /** @param builder Set if no other process reads the trace before it is complete. */
   constructor(database: SqliteDatabase, run: StoredRun, gaps: GapCounts, builder?: TraceBuilder) {
     this.#database = database;
     this.#gaps = gaps;

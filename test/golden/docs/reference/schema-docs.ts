@@ -274,7 +274,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   spool: {
-    says: 'One row per spool (per-process event file), recording how much of it has been copied into the trace. The row is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any event.',
+    says: 'One row per spool (per-process event file), recording how much of it has been copied into the trace. The row is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any event. A simulation needs no spools.',
     columns: {
       file: '',
       offset: 'the byte offset of the next record in the spool file',
