@@ -99,5 +99,7 @@ function addRoutineLines(text: string, count: number): string {
   });
 }
 
-export const formatSeconds = (ms: number | undefined): string =>
-  ms === undefined ? '' : (ms / 1_000).toFixed(ms < 9_950 ? 1 : 0);
+export function formatSeconds(ms: number | undefined): string {
+  if (ms === undefined) return '';
+  return ms < 50 ? '< 0.1' : (ms / 1_000).toFixed(ms < 9_950 ? 1 : 0);
+}
