@@ -180,9 +180,9 @@ describe('the temporary files of a trial', () => {
         () => undefined,
         ended.signal,
       );
-      const spooled = () =>
-        readdirSync(temporary, { recursive: true }).filter((name) => /n1/.test(String(name)));
-      await vi.waitFor(() => expect(spooled()).not.toEqual([]), { timeout: 60_000, interval: 5 });
+      const unfinished = () =>
+        readdirSync(temporary, { recursive: true }).filter((name) => String(name).endsWith('.making'));
+      await vi.waitFor(() => expect(unfinished()).not.toEqual([]), { timeout: 60_000, interval: 5 });
       ended.abort();
       await crew;
       expect(readdirSync(temporary)).toEqual([]);
