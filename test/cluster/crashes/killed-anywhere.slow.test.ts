@@ -48,7 +48,7 @@ it.each([
   [
     'run in the simulation',
     ['run', 'random', '--engine', 'simulation', '--for', '10h', '--force', '--trace'],
-    () => names('temporary').some((name) => names('temporary', name, 'spool').length > 0),
+    () => names('mine').includes('run.qlab.making'),
     'older',
   ],
   [

@@ -176,15 +176,15 @@ describe('if the retries run out', () => {
   });
 
   it.each([
-    ['a run', ['run', 'snapshots.yaml', '--trace'], 'g.qlab'],
-    ['a simulated run', [...RUN, '--trace'], 'h.qlab'],
-    ['an import', IMPORT, 'i.qlab'],
-  ])('%s succeeds although nothing can be deleted', async (_what, args, name) => {
+    ['a run', ['run', 'snapshots.yaml', '--trace'], 'g.qlab', 'spool'],
+    ['a simulated run', [...RUN, '--trace'], 'h.qlab', 'quorum-lab-'],
+    ['an import', IMPORT, 'i.qlab', 'spool'],
+  ])('%s succeeds although nothing can be deleted', async (_what, args, name, leftover) => {
     const trace = path.join(temporaryFolder, name);
     const { code, output, refused } = await runBusy([...args, trace], ' delete ');
     expect(code, output).toBe(0);
     expect(output).not.toMatch(/crash/);
-    expect(refused).toContain('spool');
+    expect(refused).toContain(leftover);
     expect(await readEvents(trace)).toContain('leader');
   });
 });
