@@ -98,7 +98,7 @@ export function* readStateChangingEvents(
   for (const row of rows) yield toEvent(row as EventValues);
 }
 
-/** Selects the events of some kinds. If `messageTypes` is set, most `send` events of other types are left out. */
+/** Selects the events of some kinds. If `messageTypes` is set, `send` events of other types are left out. */
 interface EventSelection {
   readonly kinds: ReadonlySet<EventKind>;
   readonly messageTypes?: readonly string[] | undefined;
@@ -112,15 +112,18 @@ export function* readAllEvents(database: SqliteDatabase, selection?: EventSelect
   const { kinds, messageTypes } = selection ?? {};
   const conditions = ['TRUE'];
   if (kinds) conditions.push(`kind IN (${[...kinds].map(() => '?').join(', ')})`);
-  // Searching the text is much faster than parsing it.
+  // A damaged event is never left out, so that it is reported.
   if (messageTypes)
-    conditions.push(`(${["kind <> 'send'", ...messageTypes.map(() => 'instr(body, ?)')].join(' OR ')})`);
+    conditions.push(
+      `iif(kind = 'send' AND json_valid(body),
+        body ->> '$.kind' = 'send' AND body ->> '$.type' NOT IN (${messageTypes.map(() => '?').join(', ')}), FALSE) IS NOT TRUE`,
+    );
   const rows = database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time WHERE ${conditions.join(' AND ')} ${ORDER_BY_TIME}`,
     )
     .raw()
-    .iterate(...(kinds ?? []), ...(messageTypes ?? []).map((type) => JSON.stringify(type)));
+    .iterate(...(kinds ?? []), ...(messageTypes ?? []));
   for (const row of rows) yield toEvent(row as EventValues);
 }
 
