@@ -27,6 +27,10 @@ export const EVENT_COLUMNS = 'source, incarnation, seq, at_ns, step, cause, body
 export const ORDER_BY_TIME = 'ORDER BY at_ns, source, incarnation, seq';
 export const ORDER_BY_TIME_DESC = 'ORDER BY at_ns DESC, source DESC, incarnation DESC, seq DESC';
 
+export function formatPlaceholders(values: readonly unknown[]): string {
+  return values.map(() => '?').join(', ');
+}
+
 export interface EventRow {
   source: string;
   incarnation: number;
@@ -111,12 +115,12 @@ interface EventSelection {
 export function* readAllEvents(database: SqliteDatabase, selection?: EventSelection): Generator<TraceEvent> {
   const { kinds, messageTypes } = selection ?? {};
   const conditions = ['TRUE'];
-  if (kinds) conditions.push(`kind IN (${[...kinds].map(() => '?').join(', ')})`);
+  if (kinds) conditions.push(`kind IN (${formatPlaceholders([...kinds])})`);
   // A damaged event is never left out, so that it is reported.
   if (messageTypes)
     conditions.push(
       `iif(kind = 'send' AND json_valid(body),
-        body ->> '$.kind' = 'send' AND body ->> '$.type' NOT IN (${messageTypes.map(() => '?').join(', ')}), FALSE) IS NOT TRUE`,
+        body ->> '$.kind' = 'send' AND body ->> '$.type' NOT IN (${formatPlaceholders(messageTypes)}), FALSE) IS NOT TRUE`,
     );
   const rows = database
     .prepare(
@@ -128,7 +132,7 @@ export function* readAllEvents(database: SqliteDatabase, selection?: EventSelect
 }
 
 export function countEventsOfKinds(database: SqliteDatabase, kinds: ReadonlySet<EventKind>): number {
-  const marks = [...kinds].map(() => '?').join(', ');
+  const marks = formatPlaceholders([...kinds]);
   return database
     .prepare(`SELECT count(*) FROM event INDEXED BY event_by_kind WHERE kind IN (${marks})`)
     .pluck()
@@ -142,7 +146,7 @@ export function* readEventsOfKinds(
   fromNs: Nanoseconds = 0,
   toNs: Nanoseconds = Number.MAX_SAFE_INTEGER,
 ): Generator<TraceEvent> {
-  const marks = [...kinds].map(() => '?').join(', ');
+  const marks = formatPlaceholders([...kinds]);
   const rows = database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind

@@ -3,10 +3,16 @@ import { OPERATOR_REQUEST_KINDS, NOTABLE_SNAPSHOT_STAGES } from '../../../model/
 import type { EventFilter, QueryResult, QueryParams } from '../../../model/queries/queries.ts';
 import type { EventDetail } from '../../../model/queries/rows.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../../rows.ts';
+import {
+  EVENT_COLUMNS,
+  ORDER_BY_TIME,
+  ORDER_BY_TIME_DESC,
+  formatPlaceholders,
+  parseEventRow,
+} from '../../rows.ts';
 import type { EventRow } from '../../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
-import { NO_CONDITION, buildEventConditions, formatPlaceholders } from './filter.ts';
+import { NO_CONDITION, buildEventConditions } from './filter.ts';
 import type { EventKindCondition, SqlCondition } from './filter.ts';
 import { splitIntoSearchSlices } from '../timeline/slices.ts';
 import { getTraceEndNs } from '../state-at.ts';

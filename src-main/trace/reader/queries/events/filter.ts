@@ -2,6 +2,7 @@
 import { EVENT_KINDS } from '../../../model/events.ts';
 import type { EventKind } from '../../../model/events.ts';
 import type { TimelineFilter } from '../../../model/queries/queries.ts';
+import { formatPlaceholders } from '../../rows.ts';
 
 /** SQL conditions joined by AND, with their parameter values in order. */
 export interface SqlCondition {
@@ -135,8 +136,4 @@ function oneOf(column: string, values: readonly (string | number)[]): SqlConditi
 function joined(parts: readonly SqlCondition[]): SqlCondition {
   if (parts.length === 0) return NO_CONDITION;
   return { sql: parts.map(({ sql }) => sql).join(' AND '), values: parts.flatMap(({ values }) => values) };
-}
-
-export function formatPlaceholders(values: readonly unknown[]): string {
-  return values.map(() => '?').join(', ');
 }

@@ -9,7 +9,7 @@ import { formatEventId, parseEventId } from '../../../model/events.ts';
 import type { EventId } from '../../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, parseEventRow } from '../../rows.ts';
+import { EVENT_COLUMNS, formatPlaceholders, parseEventRow } from '../../rows.ts';
 import type { EventRow } from '../../rows.ts';
 import { toEventDetail } from './event-rows.ts';
 
@@ -28,7 +28,7 @@ export function querySignificantEvents(
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_id
       WHERE source = ? AND (incarnation, seq) > (?, ?) AND at_ns >= ?
-        AND kind IN (${kinds.map(() => '?').join(', ')}) ORDER BY incarnation, seq`,
+        AND kind IN (${formatPlaceholders(kinds)}) ORDER BY incarnation, seq`,
     )
     .iterate(source, after?.incarnation ?? 0, after?.seq ?? 0, fromNs, ...kinds) as Iterable<EventRow>;
   const digest = new EventSequenceDigest();
