@@ -46,7 +46,7 @@ jobs:
       # `full` includes the tests of Consul and Nomad, which are not installed.
       QUORUM_LAB_MAY_SKIP: ${{ matrix.campaign == 'full' && 'anything' || 'nothing' }}
     steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - run: .ci/setup
@@ -55,7 +55,7 @@ jobs:
           read -ra words <<< "$CAMPAIGN"
           npm run campaign -- "${words[@]}"
       - if: failure()
-        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: results of ${{ matrix.campaign }}
           path: test/.results
