@@ -88,7 +88,7 @@ export function serveApiOverWebSocket(socket: WebSocket, lab: AppBackend): void 
     }
   });
   socket.on('close', () => {
-    for (const number of [...subscriptions.keys()]) unsubscribe(number);
+    for (const number of Array.from(subscriptions.keys())) unsubscribe(number);
   });
   socket.on('error', () => socket.terminate());
 }

@@ -149,7 +149,7 @@ export class TraceReaderProcess {
           ),
         );
       }
-      for (const [id, { query }] of [...this.#waiting]) {
+      for (const [id, { query }] of Array.from(this.#waiting)) {
         const reason = foreign && how === undefined ? ended : why;
         this.#take(id)?.reject(
           new Error(`The "${query}" query on ${this.#name} failed: its reader ${reason}.`),

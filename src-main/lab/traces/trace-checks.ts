@@ -83,7 +83,7 @@ export class TraceCheckManager {
    * file is closed, moved or removed.
    */
   async drop(runId: RunId): Promise<void> {
-    for (const checking of [...this.#running])
+    for (const checking of Array.from(this.#running))
       if (checking.runId === runId) this.#fail(checking, 'The run ended while it was being checked.');
     this.#known.delete(runId);
     await Promise.allSettled([...this.#processes].flatMap(([exit, of]) => (of === runId ? [exit] : [])));

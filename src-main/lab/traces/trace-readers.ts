@@ -119,7 +119,7 @@ export class TraceReaderPool {
    * opening a trace, because opening can take minutes.
    */
   async close(): Promise<void> {
-    for (const runId of [...this.#readers.keys()]) this.forget(runId);
+    for (const runId of Array.from(this.#readers.keys())) this.forget(runId);
     for (const open of this.#alive) end(open);
     await exitOf([...this.#alive].filter(({ ready }) => ready));
   }

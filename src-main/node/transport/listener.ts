@@ -66,7 +66,7 @@ export class TcpListener {
 
   end(reason: string): void {
     this.#server.close();
-    for (const connection of [...this.#connections]) connection.close(reason);
+    for (const connection of Array.from(this.#connections)) connection.close(reason);
   }
 
   #accept(handshake: ListenerHandshake, socket: Socket): void {

@@ -82,7 +82,7 @@ export function splitAtWrapperEnd(text: string): readonly [prefix: string, messa
 export function parseFieldWrapper(fields: LogFields, isMerged = false): Wrapper {
   const hosts: string[] = [];
   const programs: string[] = [];
-  collectLabels(fields, hosts, isMerged ? undefined : programs, programs);
+  collectLabels(fields, hosts, programs, isMerged);
   if (isMerged && hosts.length + programs.length === 0) return NO_WRAPPER;
   let stamp: WrapperTimestamp | undefined;
   if (!isMerged) for (const key of TIME_KEYS) stamp ??= parseTimestamp(fields[key]);
@@ -131,8 +131,8 @@ function memoize<Result>(compute: (text: string) => Result): (text: string) => R
 function collectLabels(
   fields: LogFields,
   hosts: string[],
-  programs: string[] | undefined,
-  nestedPrograms: string[],
+  programs: string[],
+  isMerged: boolean,
   depth = 0,
   group = '',
 ): void {
@@ -142,9 +142,9 @@ function collectLabels(
       const label = classifyKey(key === 'name' ? `${group}.name` : key);
       if (label === 'pod') hosts.unshift(value);
       else if (label === 'host') hosts.push(value);
-      else if (label === 'program') programs?.push(value);
+      else if (label === 'program' && !isMerged) programs.push(value);
     } else if (isRecord(value) && depth < 2 && LABEL_GROUP_KEY.test(key)) {
-      collectLabels(value, hosts, nestedPrograms, nestedPrograms, depth + 1, key);
+      collectLabels(value, hosts, programs, false, depth + 1, key);
     }
   }
 }

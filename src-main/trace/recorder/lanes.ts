@@ -136,7 +136,7 @@ export class TimelineLaneWriter {
     this.#state = createInitialClusterState(this.#nodes);
     this.#current.clear();
     this.#forgetChanges();
-    for (const event of [...readEventsOfKinds(this.#database, LANE_KINDS)]) this.#take(event);
+    for (const event of Array.from(readEventsOfKinds(this.#database, LANE_KINDS))) this.#take(event);
     this.#stale = false;
   }
 }

@@ -219,7 +219,7 @@ export class SpoolFolder {
     let readAnything = false;
     let readNs = 0;
     let waiting = 0;
-    for (const stream of [...streams]) {
+    for (const stream of Array.from(streams)) {
       if (waiting > ahead.eventsMax) return { readAnything, readNs, atEnd: false };
       readAnything = this.#read(stream, ahead) || readAnything;
       readNs = Math.max(readNs, stream.readNs);

@@ -222,7 +222,7 @@ export class NodeCluster {
 
   /** Kills all processes and removes the folder. */
   async dispose(): Promise<void> {
-    for (const id of [...this.#running.keys()]) await this.kill(id);
+    for (const id of Array.from(this.#running.keys())) await this.kill(id);
     if (this.#load !== undefined) {
       const ended = once(this.#load, 'exit');
       this.#load.kill('SIGKILL');

@@ -71,7 +71,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTr
         await page.keyboard.press('Shift+T');
         await page.waitForURL(/view=timeline/, { timeout: OPEN_MS_MAX });
         const there = new URL(page.url());
-        for (const name of [...there.searchParams.keys()])
+        for (const name of Array.from(there.searchParams.keys()))
           if (name !== 'run' && name !== 'view') there.searchParams.delete(name);
         addresses.set(trace, there.href);
       }

@@ -26,7 +26,7 @@ import type {
 /** A pending write and the actions that wait for it. */
 export interface Write {
   readonly persist: PersistRequest;
-  readonly then: (() => void)[];
+  readonly waiting: (() => void)[];
 }
 
 /** A replicated state machine whose state is the list of applied commands. */
@@ -142,7 +142,7 @@ export class Server {
     for (const { persist } of done) this.#write(persist);
     for (const write of done) {
       this.#world.durable(this, write);
-      for (const action of write.then) action();
+      for (const action of write.waiting) action();
     }
     for (const { persist } of done) this.step({ kind: 'persisted', id: persist.id });
   }
@@ -154,7 +154,7 @@ export class Server {
   #obey(effects: ReplicaEffects): void {
     const { persist, send, sendAfterPersist, apply, reads, machine } = effects;
     for (const message of send) this.#world.send(message);
-    if (persist !== undefined) this.writes.push({ persist, then: [] });
+    if (persist !== undefined) this.writes.push({ persist, waiting: [] });
     this.#afterWrites(() => {
       for (const message of sendAfterPersist) this.#world.send(message);
     });
@@ -172,7 +172,7 @@ export class Server {
   #afterWrites(action: () => void): void {
     const last = this.writes.at(-1);
     if (last === undefined) action();
-    else last.then.push(action);
+    else last.waiting.push(action);
   }
 
   #apply(entry: Entry): void {

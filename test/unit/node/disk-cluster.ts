@@ -201,7 +201,7 @@ export class DiskCluster {
   }
 
   close(): void {
-    for (const id of [...this.#lives.keys()]) this.#bury(id);
+    for (const id of Array.from(this.#lives.keys())) this.#bury(id);
   }
 
   #step(): void {

@@ -48,7 +48,7 @@ describe('the figure of a chart', () => {
     });
     const fills = new Set(paths.filter(({ fill, stroke }) => fill && stroke).map(({ fill }) => fill));
     const greys = [...fills].map((fill) => Number.parseInt(fill.slice(1, 3), 16)).sort((a, b) => a - b);
-    expect([...fills]).toEqual(new Array(5).fill(expect.stringMatching(/^#(..)\1\1$/)));
+    expect([...fills]).toEqual(Array(5).fill(expect.stringMatching(/^#(..)\1\1$/)));
     for (const [at, grey] of greys.slice(1).entries()) expect(grey - greys[at]).toBeGreaterThan(40);
   });
 

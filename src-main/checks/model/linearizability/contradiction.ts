@@ -211,7 +211,7 @@ class HistoryShrinker {
   #withSources(set: readonly Operation[]): readonly Operation[] {
     const kept = new Map(set.map((operation) => [operation.id, operation]));
     for (const operation of kept.values()) {
-      for (const source of [...this.#sourcesOutside(kept, operation)])
+      for (const source of Array.from(this.#sourcesOutside(kept, operation)))
         kept.set(source.id, this.#model.effectOf(source) ?? source);
     }
     return this.#all.flatMap(({ id }) => kept.get(id) ?? []);

@@ -21,7 +21,7 @@ export class PrecedenceGraph {
 
   constructor(operations: number) {
     this.#after = Array.from({ length: operations }, () => []);
-    this.#waits = new Array<number>(operations).fill(0);
+    this.#waits = Array.from({ length: operations }, () => 0);
   }
 
   /** Adds an auxiliary vertex that becomes ready once all its predecessors are placed. */

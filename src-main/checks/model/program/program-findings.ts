@@ -129,7 +129,7 @@ export class ProgramFindingCollector extends FindingCollector {
   }
 
   override finish(): void {
-    for (const node of [...this.#unproved.keys()]) this.#prove(node, undefined);
+    for (const node of Array.from(this.#unproved.keys())) this.#prove(node, undefined);
     this.#recordDeferred();
   }
 

@@ -214,7 +214,7 @@ function withChosen(setup: Setup): PaxosDriver {
 
 function reportOf(acceptor: PaxosDriver): unknown {
   const [promise] = sentBy(acceptor.receive('n3', 'Prepare', 303, { from: 1 }));
-  const { entries, chosenTo } = promise?.body as { entries: { index: number }[]; chosenTo: number };
+  const { entries, chosenTo } = promise!.body as { entries: { index: number }[]; chosenTo: number };
   return { entries: entries.map(({ index }) => index), chosenTo };
 }
 

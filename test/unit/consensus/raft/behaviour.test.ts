@@ -22,7 +22,7 @@ function hearLeaderAt(replica: SingleReplica, now: number, term = 1): number {
 function grantsPreVote(replica: SingleReplica, now: number, from = 'n3'): boolean {
   replica.now = now;
   const [reply] = replica.preVote(from, 2).sendAfterPersist;
-  return (reply?.body as { granted: boolean }).granted;
+  return (reply!.body as { granted: boolean }).granted;
 }
 
 /** Fires the heartbeat timer of a leader that gets no replies, and returns when it steps down. */

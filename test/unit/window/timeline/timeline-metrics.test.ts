@@ -46,7 +46,7 @@ describe('operations over time', () => {
    * during the outage.
    */
   function steady(everyMs: number, seconds: number, outageMs = { from: 0, to: 0 }) {
-    const counts = new Array<number>(seconds * 20).fill(0);
+    const counts = Array<number>(seconds * 20).fill(0);
     for (let ms = 0; ms < seconds * 1_000; ms += everyMs) {
       const at = Math.floor(ms / 50);
       if (ms < outageMs.from || ms >= outageMs.to) counts[at] = (counts[at] ?? 0) + 1;
@@ -66,7 +66,7 @@ describe('operations over time', () => {
 
   it('still show an outage, as zero throughput and a single gap in the latency line', () => {
     const { perSecond, p99 } = steady(100, 12, { from: 5_400, to: 7_200 });
-    expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => Math.floor(x))).toEqual(new Array(20).fill(6));
+    expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => Math.floor(x))).toEqual(Array(20).fill(6));
     expect(p99.filter(({ y }) => y === null)).toHaveLength(1);
     expect(p99.filter(({ y }) => y !== null)).toHaveLength(102);
   });

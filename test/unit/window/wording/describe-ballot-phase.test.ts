@@ -12,7 +12,7 @@ it('reports whether a ballot phase has a quorum, and the state of each node’s 
   expect(describeBallotPhase({ needed: 3, answers: [...answers] })).toBe(
     '2 more needed. Counted: n3. Replied, not yet received: n1. Rejected: n2. No reply yet: n4, n5.',
   );
-  expect(describeBallotPhase({ needed: 1, answers: [...answers.slice(0, 1)] })).toBe(
+  expect(describeBallotPhase({ needed: 1, answers: answers.slice(0, 1) })).toBe(
     'Quorum reached. Counted: n3.',
   );
 });
