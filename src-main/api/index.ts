@@ -1,4 +1,4 @@
-/** Everything that the UI may import from the main process. */
+/** Everything that the UI may import from the main process. Code in `src-main` imports the modules themselves. */
 export * from './bridge.ts';
 export type * from '../trace/model/commands/commands.ts';
 export * from './contract.ts';
@@ -31,9 +31,7 @@ export { batchQueries } from '../trace/model/queries/batch-queries.ts';
 export type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
-export type * from '../trace/model/rounds/election-rounds.ts';
 export { getMeasuredEndNs } from '../trace/model/outages/outage-tracker.ts';
-export * from '../trace/model/outages/join-outages.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
 export {
@@ -43,27 +41,18 @@ export {
   quoteConsoleWord,
   type ConsoleCommand,
 } from '../trace/model/commands/console-line.ts';
-export { columnsToRows } from '../trace/model/queries/columns.ts';
-export { escapeMarkup } from '../text/escape-markup.ts';
 export { getImportFormat } from '../trace/model/coverage/imported.ts';
 export * from '../formats/model/import-summary.ts';
 export type * from '../formats/model/incidents.ts';
 export type * from '../formats/model/slowdowns.ts';
 export type * from '../formats/model/story.ts';
 export { getNoteText, NOTE_LENGTH_MAX, toStoredText } from '../trace/model/note-text.ts';
-export type * from '../formats/model/reproduction.ts';
 export * from '../formats/model/diagnosis.ts';
-export * from '../trace/model/server-warnings.ts';
 export * from '../formats/model/report-formats.ts';
 export { readSourceLines } from '../trace/model/source-lines.ts';
 export * from '../trace/model/coverage/certainty.ts';
 export * from '../trace/model/coverage/coverage.ts';
-export {
-  formatSystem,
-  getNamedSystem,
-  isUserProgram,
-  type NamedRunSystem,
-} from '../trace/model/coverage/run-system.ts';
+export { formatSystem, getNamedSystem, isUserProgram } from '../trace/model/coverage/run-system.ts';
 export {
   readDisplayNames,
   toDisplayNames,
@@ -78,7 +67,7 @@ export { countHeldMessages } from '../trace/model/state/held-messages.ts';
 export type * from '../trace/model/queries/lifecycles.ts';
 export type * from '../trace/model/events.ts';
 export { EVENT_KINDS, parseEventId } from '../trace/model/events.ts';
-export { isJointConfiguration, isMember, isVoter, listMembers, listVoters } from '../consensus/members.ts';
+export { isVoter } from '../consensus/members.ts';
 export * from '../trace/model/state/members.ts';
 export * from '../trace/model/state/message-sampler.ts';
 export { createInitialClusterState } from '../trace/model/state/reducer.ts';
@@ -91,10 +80,8 @@ export type * from '../trace/model/queries/manual-operations.ts';
 export * from '../trace/wording/format-write.ts';
 export * from '../text/time-format.ts';
 export * from '../text/utc-time.ts';
-export { getErrorMessage } from '../runtime/error-message.ts';
 export { addBomIfNeeded, formatCsvRow } from '../text/csv.ts';
-export * from '../trace/wording/describe-leader-loss.ts';
-export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
+export { getFaultName } from '../trace/model/faults/inferred.ts';
 export { getOptionsAt } from '../trace/model/actions/options-at.ts';
 export { loadRunActions } from '../trace/model/actions/run-actions.ts';
 export { describeForkedRange } from '../trace/wording/describe-forked-range.ts';
@@ -107,16 +94,8 @@ export { replaceUnprintable } from '../text/replace-unprintable.ts';
 export { TextDecodingError, decodeTextFile } from '../text/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';
 export { isDiskFinding } from '../checks/model/recorded-findings.ts';
-export { describeUncheckedOperations, toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
+export { toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
 export type { ExplainedOperation, ViolationExplanation } from '../checks/model/linearizability/explain.ts';
-export {
-  LINEARIZABILITY_CHECK_ID,
-  RULE_DEFINITIONS,
-  describeRule,
-  listRulesForProtocol,
-} from '../checks/model/rule-book.ts';
-export type { RuleDescription } from '../checks/model/rule-book.ts';
-export { describeStaleness } from '../checks/model/staleness.ts';
 export * from '../experiments/model/caveats.ts';
 export * from '../experiments/model/changed-rules.ts';
 export * from '../experiments/model/result-changes.ts';
@@ -165,7 +144,6 @@ export * from '../experiments/model/trial-events.ts';
 export * from '../experiments/statistics/cdf.ts';
 export * from '../experiments/statistics/sample.ts';
 export { interpolateMedian } from '../runtime/quantile.ts';
-export type { Configuration } from '../consensus/replica.ts';
 export type { LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../formats/model/exchange-formats.ts';
 export type { RunComparisonScope } from '../trace/model/queries/run-outline.ts';
@@ -178,14 +156,8 @@ export * from '../trace/model/faults/fault.ts';
 export { faultSchema } from '../trace/model/faults/fault-schema.ts';
 export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
-export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/elections/can-commit.ts';
-export {
-  findFailoverPeriod,
-  findOpenPeriod,
-  isFirstElection,
-  listElectionsOfPeriod,
-} from '../trace/model/elections/find-failover.ts';
+export { findFailoverPeriod } from '../trace/model/elections/find-failover.ts';
 export * from '../trace/model/faults/effects.ts';
 export { explainMissingFault, getAbilities, type Ability } from '../trace/model/coverage/abilities.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
@@ -204,12 +176,10 @@ export {
   PROTOCOL_INFO,
   getVocabulary,
 } from '../trace/model/protocols/protocols.ts';
-export { formatFieldValue } from '../trace/wording/format-field-value.ts';
 export { RAFT_VOCABULARY } from '../trace/model/protocols/protocol-vocabulary.ts';
 export type { ProtocolVocabulary } from '../trace/model/protocols/protocol-vocabulary.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols/protocols.ts';
-export type { MessageSymbol } from '../trace/model/protocols/message-type-info.ts';
 export * from '../experiments/model/claim.ts';
 export {
   dropRepeatedRuns,
@@ -229,27 +199,15 @@ export {
   formatResultsAsCsv,
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
-export {
-  findRunRules,
-  hasChangedRule,
-  pickChangedRules,
-  type ChangedRulesField,
-} from '../trace/model/run-rules.ts';
+export { hasChangedRule } from '../trace/model/run-rules.ts';
 export { describeChangedRules, listChangedRuleNotes } from '../trace/wording/describe-changed-rules.ts';
 export { listSuspendedChecks } from '../checks/model/suspended-checks.ts';
 export { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 export type * from './document-types.ts';
 export { DOCUMENT_KINDS, type DocumentKind } from '../text/file-formats.ts';
 export { WRITE_PARTS } from '../trace/model/writes/write-path.ts';
-export type {
-  LatencyParts,
-  ParallelWork,
-  PartTime,
-  WriteLeg,
-  WritePart,
-  WriteSample,
-} from '../trace/model/writes/write-path.ts';
-export { hasGivenLogs, reduceAnswer, startTrialElection } from '../trace/model/state/given-logs-state.ts';
+export type { WritePart } from '../trace/model/writes/write-path.ts';
+export { hasGivenLogs } from '../trace/model/state/given-logs-state.ts';
 export type * from '../trace/model/state/given-logs-state.ts';
 export { IS_ANSWERED } from '../trace/model/state/answers.ts';
 export type { GivenEntry } from '../scenarios/given-logs/broken-rules.ts';

@@ -1,4 +1,5 @@
 /** Renders a report as Markdown, for pasting into an issue or a post-mortem document. */
+import type { WhatIfResult } from '../experiments/model/what-if.ts';
 import { formatRunTime } from '../explain/drawing/ruler.ts';
 import {
   layoutWarningTable,
@@ -23,20 +24,20 @@ import {
   layoutEffectTable,
 } from '../explain/summary-layout/effect-table.ts';
 import {
-  getRuleOutcome,
-  readImportSummary,
-  replaceUnprintable,
-  MISSING_EVENTS_NOTE,
-  listChangedRuleNotes,
-} from '../api/index.ts';
-import {
   describeOmittedFindings,
   groupFindings,
   listDistinctRepeats,
 } from '../explain/findings/finding-groups.ts';
 import { describeFindingOrigin } from '../explain/findings/describe-findings.ts';
-import type { Effect, Incident, TraceInfo, UserNote, WhatIfResult } from '../api/index.ts';
+import { readImportSummary } from '../formats/model/import-summary.ts';
+import type { Incident } from '../formats/model/incidents.ts';
+import type { Effect, UserNote } from '../formats/model/story.ts';
+import { replaceUnprintable } from '../text/replace-unprintable.ts';
+import { getRuleOutcome } from '../trace/model/coverage/rule-outcome.ts';
+import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import type { SourceLine } from '../trace/model/source-lines.ts';
+import { listChangedRuleNotes } from '../trace/wording/describe-changed-rules.ts';
 import { describeReportOrigin, type ReportData } from './report-data.ts';
 import type { ReportFinding } from './report-findings.ts';
 import { renderTextTimeline, TEXT_TIMELINE_LEGEND } from './text-timeline.ts';

@@ -1,5 +1,8 @@
-import type { IncidentSummary, TraceCheckResult, TraceInfo, TraceQueryFunction } from '../api/index.ts';
+import type { TraceCheckResult } from '../checks/model/verdict.ts';
 import type { TimelineImageRange } from '../explain/timeline/timeline-image.ts';
+import type { IncidentSummary } from '../formats/model/incidents.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 
 /** The result of checking the whole trace, or the error that prevented it. */
 export type ReportCheckResult =

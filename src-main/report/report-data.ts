@@ -1,4 +1,8 @@
 /** Gathers the data for a report from the trace of a run. */
+import type { WhatIfResult } from '../experiments/model/what-if.ts';
+import type { IncidentSummary } from '../formats/model/incidents.ts';
+import type { ReportSection } from '../formats/model/report-formats.ts';
+import type { UserNote } from '../formats/model/story.ts';
 import { toShownInfo } from '../trace/model/coverage/shown-info.ts';
 import { computeAlignedTimeBuckets } from '../explain/drawing/ticks.ts';
 import { listFailovers, SLOWEST_BARS, sortSlowestFirst } from '../explain/elections/failovers.ts';
@@ -9,25 +13,13 @@ import { sortWorstFirst } from '../explain/summary-layout/sort-worst-first.ts';
 import { loadCloseUp, loadSummaryPicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
 import { isUserNote, loadUserNotes } from '../explain/story/notes.ts';
 import type { TimelineImageRange } from '../explain/timeline/timeline-image.ts';
-import type {
-  BookmarkRow,
-  ClusterState,
-  ElectionRow,
-  EventDetail,
-  FaultRow,
-  IncidentSummary,
-  OperationBucket,
-  QueryResult,
-  ReportSection,
-  RunMetrics,
-  RunVerdict,
-  TraceInfo,
-  TraceTotals,
-  UserNote,
-  WhatIfResult,
-} from '../api/index.ts';
-import { toRunVerdict } from '../checks/model/run-verdict.ts';
+import { toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
 import { formatUtcTime } from '../text/utc-time.ts';
+import type { QueryResult, TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
+import type { BookmarkRow, ElectionRow, EventDetail, FaultRow } from '../trace/model/queries/rows.ts';
+import type { RunMetrics } from '../trace/model/queries/run-metrics.ts';
+import type { OperationBucket } from '../trace/model/queries/timeline-rows.ts';
+import type { ClusterState } from '../trace/model/state/state.ts';
 import type { ReportCheckResult, ReportContext } from './report-context.ts';
 import { gatherReportFindings, type ReportFinding } from './report-findings.ts';
 

@@ -2,9 +2,12 @@
  * Prepares the findings (rule violations) of a run for a report, with enough detail to understand them
  * without opening the trace.
  */
-import type { EvidenceEvent, FindingRow, RunVerdict, TraceInfo } from '../api/index.ts';
+import type { RunVerdict } from '../checks/model/run-verdict.ts';
+import type { EvidenceEvent } from '../checks/model/verdict.ts';
 import { listFindings } from '../explain/findings/check-rows.ts';
 import type { FindingListItem } from '../explain/findings/check-rows.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
+import type { FindingRow } from '../trace/model/queries/rows.ts';
 import type { ReportContext } from './report-context.ts';
 
 export interface ReportFinding<Picture = unknown> extends FindingListItem {

@@ -1,8 +1,9 @@
 /** Draws the picture of a summary in plain text, because pasted Markdown cannot carry an image. */
 import { formatRunTime } from '../explain/drawing/ruler.ts';
 import type { LanePicture, Span } from '../explain/summary-layout/lane-picture.ts';
-import type { LaneSegment, TraceInfo } from '../api/index.ts';
 import { measureColumns, padToColumns } from '../text/measure-columns.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
+import type { LaneSegment } from '../trace/model/queries/timeline-rows.ts';
 
 const COLUMNS = 64;
 /** From the least to the most important. A column that covers several states shows the most important one. */

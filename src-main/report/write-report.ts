@@ -16,7 +16,6 @@ import {
   type TimelineImageRange,
   type TimelineImageRun,
 } from '../explain/timeline/timeline-image.ts';
-import { getVocabulary, type TraceInfo } from '../api/index.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
@@ -34,8 +33,10 @@ import { getImportScratchFolder } from '../formats/files/partial-output.ts';
 import { copyTrace } from '../exchange/qlab/trace-copy.ts';
 import { readWhatIfs } from '../experiments/what-if/saved-what-ifs.ts';
 import { listProfiles } from '../scenarios/profile.ts';
+import { getVocabulary } from '../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { withTraceQueries } from '../trace/reader/open.ts';
-import type { TraceQueryFunction } from '../api/index.ts';
 import { renderReportPage } from './html/report-page.ts';
 import { LIGHT_TOKENS } from './light-tokens.ts';
 import { renderMarkdownReport } from './markdown-report.ts';

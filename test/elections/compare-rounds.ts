@@ -1,7 +1,10 @@
 /** Compares the rounds, which are read from messages, with what the candidates recorded in `tally` and `role` events. */
-import { getLeaderlessTimeMs, getVocabulary } from '../../src-main/api/index.ts';
-import type { ElectionRounds, TraceEvent, TraceQueryFunction } from '../../src-main/api/index.ts';
 import { layOutRounds } from '../../src-main/explain/elections/rounds-table.ts';
+import { getLeaderlessTimeMs } from '../../src-main/trace/model/elections/leaderless-periods.ts';
+import type { TraceEvent } from '../../src-main/trace/model/events.ts';
+import { getVocabulary } from '../../src-main/trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../src-main/trace/model/queries/query-function.ts';
+import type { ElectionRounds } from '../../src-main/trace/model/rounds/election-rounds.ts';
 import type { Comparisons } from '../twins/twin.ts';
 
 /** Returns the rounds of all elections, including an open one. */

@@ -309,6 +309,9 @@ export function forbiddenFile(from: string, to: string, typeOnly: boolean): stri
   const layer = layerOf(from);
   if (!layer) return undefined;
   if (holds('test', to)) return `${layer.path} may not import tests`;
+  // The index loads over 200 modules, and hides from this rule which layer a name comes from.
+  if (to === main('api/index.ts') && holds('src-main', from))
+    return 'Only the window may import api/index.ts. Import from the module that defines the name';
   const target = layerOf(to);
   if (!target) {
     return holds('src-main', to) || layer.packages.length === 0

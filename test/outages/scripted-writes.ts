@@ -2,8 +2,8 @@
  * Generates runs with a few faults and a few writes by hand, some of them to nodes that are isolated or down. The
  * judge repeats a run with one more write to every node, which shows whether the cluster could commit at that time.
  */
-import { joinOutages } from '../../src-main/api/index.ts';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
+import { joinOutages } from '../../src-main/trace/model/outages/join-outages.ts';
 import { Random } from '../twins/random.ts';
 import { formatScenario, listEvents, queryScenario } from './simulate-scenario.ts';
 

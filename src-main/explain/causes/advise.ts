@@ -1,6 +1,7 @@
 /** Chooses the advice for a cause: a check, and then a remedy or else a page of the vendor. */
-import { isEtcdManaged, readEtcdDistribution } from '../../api/index.ts';
-import type { Cause, CauseKind, RemedyId, TraceInfo } from '../../api/index.ts';
+import type { Cause, CauseKind, RemedyId } from '../../formats/model/diagnosis.ts';
+import { isEtcdManaged, readEtcdDistribution } from '../../formats/model/import-summary.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { getNextCheck, SPECIFIC_CHECKS } from './next-checks.ts';
 import { getSystemFamily, listSystemNames } from './system-family.ts';
 

@@ -1,7 +1,12 @@
 /** Names a recorded fault as a cause. */
-import { getFaultEffect, isInferredFault, parseLinkName } from '../../api/index.ts';
-import type { FaultRow, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import { parseLinkName } from '../../trace/model/faults/links.ts';
 import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { capitalizeClause, describeInjection, describePendingFault } from '../wording/fault-phrases.ts';
 import { quoteError } from '../wording/format.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';

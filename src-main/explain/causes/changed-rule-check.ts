@@ -1,4 +1,4 @@
-import { hasChangedRule, type ChangedRulesField } from '../../api/index.ts';
+import { hasChangedRule, type ChangedRulesField } from '../../trace/model/run-rules.ts';
 import { formatList } from '../wording/format.ts';
 
 /**

@@ -1,6 +1,13 @@
 /** Recognises and explains an outage that began because most members were shut down together. */
-import { getQuorumSize, hasServerClocks, MAJORITY, selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, ClaimOf, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import {
+  selectClaims,
+  type ClaimedIncident,
+  type ClaimOf,
+  type IncidentClaim,
+} from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { explainOutage } from './process-causes.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';

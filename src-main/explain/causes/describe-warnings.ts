@@ -1,6 +1,6 @@
 /** Puts the warnings that support a cause into plain words. The member that logged them is the subject. */
-import { formatDuration } from '../../api/index.ts';
-import type { ServerWarningKind } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
 import { formatCount, formatList } from '../wording/format.ts';
 import type { FailedConnections } from '../../formats/model/diagnosis.ts';
 import { describeConnections } from './describe-connections.ts';

@@ -1,7 +1,8 @@
 /** Finds in server logs a member that raised its term while it was away, and deposed a healthy leader. */
-import { selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import type { EventOf, TraceEvent } from '../../trace/model/events.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LeaderLoss } from './leader-loss.ts';
 import { selectLinkWarnings } from './link-causes.ts';

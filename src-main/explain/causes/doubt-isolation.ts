@@ -1,6 +1,7 @@
 /** Recognises a member without a quorum whose log alone cannot show where the fault is. */
-import { selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, Nanoseconds, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatList } from '../wording/format.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { UNREACHABLE_KINDS } from './link-causes.ts';

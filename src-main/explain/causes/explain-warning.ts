@@ -1,7 +1,8 @@
 /** Says what a warning means if the lab recognises it, although it belongs to no incident. */
-import { formatDuration, type TraceInfo } from '../../api/index.ts';
 import type { WarningExplanation } from '../../formats/model/warning-account.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import type { LoggedMessage, WarningSpan } from '../../trace/model/logged-warnings.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { isServerWarningKind, nameServerWarning } from '../../trace/wording/describe-server-warning.ts';
 import type { RunEvents } from './run-events.ts';
 import { getNextCheck } from './next-checks.ts';

@@ -1,8 +1,11 @@
 /** Finds the causes of an incident, in the faults that a run recorded or else in its server logs. */
-import { getWarningInterval, hasServerClocks, isLeaderlessProtocol, selectClaims } from '../../api/index.ts';
-import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
-import { hasBallots } from '../../trace/model/protocols/protocols.ts';
+import { selectClaims, type Cause, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { hasBallots, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import { isNode } from '../../trace/model/events.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { getWarningInterval } from '../../trace/model/server-warnings.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { doubtIsolation } from './doubt-isolation.ts';
 import { findLateDisruption } from './disruption-causes.ts';

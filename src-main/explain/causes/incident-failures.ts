@@ -1,6 +1,5 @@
 /** Adds the failures of single members to the causes that the other rules found for an incident. */
-import { selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident } from '../../api/index.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { blameConfiguration } from './link-causes.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';

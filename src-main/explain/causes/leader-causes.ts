@@ -1,5 +1,5 @@
 /** Finds the causes of a lost leader in server logs. */
-import type { NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { explainDisruption } from './disruption-causes.ts';

@@ -1,6 +1,8 @@
 /** The facts about one loss of a leader that the rules for server logs share. */
-import type { ClaimOf, ElectionRow, Nanoseconds, NodeId } from '../../api/index.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { ClaimOf } from '../../formats/model/diagnosis.ts';
+import type { EventOf, Nanoseconds } from '../../trace/model/events.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { observe, type Observation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';

@@ -1,5 +1,6 @@
 /** Finds causes in the errors of the connections between members: the network and misconfiguration. */
-import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Nanoseconds, ServerWarningKind } from '../../trace/model/events.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';

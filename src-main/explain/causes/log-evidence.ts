@@ -1,19 +1,19 @@
 /** Loads what the server logs show around an incident, and answers the questions that the rules ask. */
-import { countToleratedFailures, listVoters, readQuorums } from '../../api/index.ts';
+import { listVoters } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import type {
-  ElectionRow,
+  EventOf,
   EventKind,
-  FaultRow,
   MemberLog,
   Nanoseconds,
-  NodeId,
-  ServerWarning,
   ServerWarningKind,
   TraceEvent,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+} from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ElectionRow, FaultRow } from '../../trace/model/queries/rows.ts';
+import { countToleratedFailures, readQuorums } from '../../trace/model/quorums.ts';
+import type { ServerWarning } from '../../trace/model/server-warnings.ts';
 import { getSystemFamily, type SystemFamily } from './system-family.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { loadIfFew, loadRunEvents, type RunEvents } from './run-events.ts';

@@ -1,5 +1,6 @@
 /** Finds in server logs why a member could not start, join or serve. */
-import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Nanoseconds, ServerWarningKind } from '../../trace/model/events.ts';
 import { formatList } from '../wording/format.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';

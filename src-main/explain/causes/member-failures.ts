@@ -1,5 +1,6 @@
 /** The warnings that say by themselves why a member cannot start, join or serve. */
-import type { CauseKind, RemedyId, ServerWarningKind } from '../../api/index.ts';
+import type { CauseKind, RemedyId } from '../../formats/model/diagnosis.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
 import type { SpecificCheck } from './next-checks.ts';
 
 export interface MemberFailure {

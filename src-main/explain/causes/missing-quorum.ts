@@ -1,6 +1,9 @@
 /** Finds in server logs the members whose absence left no quorum during an outage. */
-import { formsQuorum, haltsNode, readQuorums, selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { formsQuorum, readQuorums } from '../../trace/model/quorums.ts';
 import type { Impairment } from './recorded/impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './recorded/lost-majority.ts';

@@ -1,5 +1,5 @@
 /** What to check next for each kind of cause, in the words of the system that ran. No check changes anything. */
-import type { CauseKind } from '../../api/index.ts';
+import type { CauseKind } from '../../formats/model/diagnosis.ts';
 import type { SystemFamily } from './system-family.ts';
 
 type Checks = { readonly other: string } & Partial<Record<SystemFamily, string>>;

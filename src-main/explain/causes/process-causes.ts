@@ -1,6 +1,6 @@
 /** Finds out from server logs why a member went down. */
-import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { EventOf, Nanoseconds, ServerWarningKind } from '../../trace/model/events.ts';
 import { describeConnections } from './describe-connections.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';

@@ -1,15 +1,9 @@
 /** Loads the events of a whole run that both its incidents and their causes are found in. */
-import { getWarningInterval } from '../../api/index.ts';
-import type {
-  EventDetail,
-  EventId,
-  EventKind,
-  QueryResult,
-  ServerWarning,
-  TraceEvent,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import type { EventFilter } from '../../trace/model/queries/queries.ts';
+import type { EventId, EventKind, TraceEvent } from '../../trace/model/events.ts';
+import type { EventFilter, QueryResult } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { EventDetail } from '../../trace/model/queries/rows.ts';
+import { getWarningInterval, type ServerWarning } from '../../trace/model/server-warnings.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 
 export type LoadedEvent = Pick<EventDetail, 'id' | 'event'>;

@@ -1,9 +1,11 @@
 /** Reads the timers and the election settings of a run, from its options or its logs. */
-import type { TraceQueryFunction, Nanoseconds, NodeId, TraceInfo } from '../../api/index.ts';
-import { isRecord } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { isRecord } from '../../text/records.ts';
 import { getOptionsAt } from '../../trace/model/actions/options-at.ts';
 import { readTimers, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
-import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
+import type { EventOf, LoggedSettings, Nanoseconds } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { DiagnosedRun, LogEvidence } from './log-evidence.ts';
 import { loadSharedEvents } from './run-events.ts';
 import { SECOND } from './time-windows.ts';

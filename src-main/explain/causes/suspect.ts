@@ -1,18 +1,11 @@
 /** A cause as the rules find it, and its conversion to the `Cause` that users see. */
-import { readSourceLines } from '../../api/index.ts';
-import type {
-  Cause,
-  CauseKind,
-  LostMajority,
-  Nanoseconds,
-  NodeId,
-  TraceEvent,
-  TraceInfo,
-} from '../../api/index.ts';
-import { formatEventId } from '../../trace/model/events.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatEventId, type Nanoseconds, type TraceEvent } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { readSourceLines } from '../../trace/model/source-lines.ts';
 import { addInterval, getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
-import type { FailedConnections } from '../../formats/model/diagnosis.ts';
+import type { FailedConnections, Cause, CauseKind, LostMajority } from '../../formats/model/diagnosis.ts';
 import { getBoundRounding } from '../wording/time.ts';
 import { advise } from './advise.ts';
 

@@ -1,6 +1,7 @@
 /** Finds which system a run or an import is of. */
-import { getNamedSystem, readLoggingSystems } from '../../api/index.ts';
-import type { TraceInfo } from '../../api/index.ts';
+import { readLoggingSystems } from '../../formats/model/import-summary.ts';
+import { getNamedSystem } from '../../trace/model/coverage/run-system.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 
 /** The systems that differ in what they log, or in what to check. */
 export type SystemFamily = 'etcd' | 'hashicorp' | 'cockroachdb' | 'other';

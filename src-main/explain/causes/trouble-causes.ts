@@ -1,6 +1,8 @@
 /** Finds in server logs the causes of an incident in which no known leader was lost. */
-import { countToleratedFailures, MAJORITY_QUORUMS, selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, Nanoseconds, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { countToleratedFailures, MAJORITY_QUORUMS } from '../../trace/model/quorums.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import {
   blameConfiguration,

@@ -1,5 +1,5 @@
 /** Says what is known when the logs do not show a cause, and which log or metric would decide. */
-import type { NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import { formatList } from '../wording/format.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { describeLostQuorum, describeTimeouts, type LeaderLoss } from './leader-loss.ts';

@@ -1,6 +1,10 @@
 /** Loads which nodes were the voters during a run, for the rules that count a quorum without reading the cluster's state. */
-import { formsQuorum, getVoters, listVoters, readQuorums } from '../../api/index.ts';
-import type { Nanoseconds, NodeId, Quorums, TraceInfo, TraceQueryFunction, Voters } from '../../api/index.ts';
+import { listVoters } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { formsQuorum, getVoters, readQuorums, type Quorums, type Voters } from '../../trace/model/quorums.ts';
 import { loadInPages } from './run-events.ts';
 
 /** The committed configurations, in time order. Empty if the trace does not show all members. */

@@ -1,5 +1,6 @@
 /** What to check for a warning by itself, when it belongs to no incident. */
-import type { CauseKind, ServerWarningKind } from '../../api/index.ts';
+import type { CauseKind } from '../../formats/model/diagnosis.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
 import { MEMBER_FAILURES } from './member-failures.ts';
 import { getNextCheck, SPECIFIC_CHECKS, type SpecificCheck } from './next-checks.ts';
 import type { SystemFamily } from './system-family.ts';

@@ -1,5 +1,5 @@
 /** The sentences of a search that found no harm. They never call a rule safe. */
-import type { Harm, TriedRuns } from '../../api/index.ts';
+import type { Harm, TriedRuns } from '../../api/rule-answer.ts';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
 import { formatList, pluralize, spellCount, spellNumber, uncapitalize } from '../../text/words.ts';
 import { countToleratedFailures, MAJORITY_QUORUMS, readQuorums } from '../../trace/model/quorums.ts';

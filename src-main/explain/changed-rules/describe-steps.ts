@@ -1,5 +1,5 @@
 /** Tells a run as a few numbered steps, in each of which one candidate, leader or proposer acts. */
-import type { HarmStep } from '../../api/index.ts';
+import type { HarmStep } from '../../api/rule-answer.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { formatList } from '../../text/words.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';

@@ -1,7 +1,7 @@
 /** Explains a harmful run beside the run of the same steps with the standard rules. */
+import type { HarmRun, Harm } from '../../api/rule-answer.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
-import type { HarmRun, Harm } from '../../api/index.ts';
 import { getHarmKind, type HarmKind } from '../../checks/model/harms.ts';
 import type { ChangedRules } from '../../consensus/changed-rules/catalog.ts';
 import { capitalize, formatList, spellCount } from '../../text/words.ts';

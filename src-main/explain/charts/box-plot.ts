@@ -1,5 +1,5 @@
 /** Computes box plot statistics (Tukey, Exploratory Data Analysis, 1977). */
-import { countValues, estimateQuantile, type Sample } from '../../api/index.ts';
+import { countValues, estimateQuantile, type Sample } from '../../experiments/statistics/sample.ts';
 
 /** A statistic is Infinity if trials that timed out leave it unknown. */
 export interface BoxPlotStats {

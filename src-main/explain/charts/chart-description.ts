@@ -1,5 +1,5 @@
 /** A chart as data. Chart.js draws it in the window, and `drawFigure` draws it for exports and reports. */
-import type { Figure, FigurePoint, FigureSeries } from '../../api/index.ts';
+import type { Figure, FigurePoint, FigureSeries } from '../../experiments/figure/figure.ts';
 
 export interface ChartSeries extends FigureSeries {
   /** The name in the window. `name`, which a figure prints in its legend, may be empty for a single series. */

@@ -1,6 +1,7 @@
 /** The key numbers of a run's clients, for the Latency view and the report. */
-import { formatDuration, getMeasureCertainty } from '../../api/index.ts';
-import type { Coverage } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { getMeasureCertainty } from '../../trace/model/coverage/certainty.ts';
+import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 import type { WindowMeasures } from '../../trace/model/load/client-meter.ts';
 import type { Latency } from '../../trace/model/load/latency.ts';
 

@@ -1,5 +1,5 @@
 /** Functions on empirical cumulative distribution functions (CDFs), which the charts call curves. */
-import type { CdfCurve, CurvePoint } from '../../api/index.ts';
+import type { CdfCurve, CurvePoint } from '../../experiments/statistics/cdf.ts';
 import { countLeading } from '../../runtime/quantile.ts';
 import { getLatencyBucketMidpoint } from '../../trace/model/queries/latency.ts';
 import type { LatencyHistogram } from '../../trace/model/queries/queries.ts';

@@ -1,6 +1,9 @@
 /** Builds the descriptions of the charts of runs and experiments. */
-import { buildCdfPoints, formatDuration } from '../../api/index.ts';
-import type { CdfCurve, ElectionRow, FaultRow, FigurePoint } from '../../api/index.ts';
+import { buildCdfPoints } from '../../experiments/figure/experiment-figure.ts';
+import type { FigurePoint } from '../../experiments/figure/figure.ts';
+import type { CdfCurve } from '../../experiments/statistics/cdf.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { ElectionRow, FaultRow } from '../../trace/model/queries/rows.ts';
 import { RUN_TIME_SCALE, type TimeScale } from '../drawing/ruler.ts';
 import { isInstantFault } from '../drawing/spans.ts';
 import { chooseTicks } from '../drawing/ticks.ts';

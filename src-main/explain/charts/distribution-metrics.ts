@@ -1,5 +1,6 @@
 /** The metrics of a run that the distribution chart can show. */
-import type { ElectionRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import { capitalize } from '../wording/format.ts';
 
 export const DISTRIBUTION_METRICS = [

@@ -1,5 +1,7 @@
 /** Describes the chart that has one bar for each failover, divided into the wait, the rounds and the first commit. */
-import type { ElectionRound, Nanoseconds, ProtocolVocabulary } from '../../api/index.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRound } from '../../trace/model/rounds/election-rounds.ts';
 import type { ColourName, DesignTokens } from '../drawing/tokens.ts';
 import { formatFailoverTime } from '../elections/failovers.ts';
 import type { LoadedFailover } from '../elections/load-failovers.ts';

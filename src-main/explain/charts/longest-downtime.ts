@@ -1,5 +1,5 @@
-import { getMeasureCertainty } from '../../api/index.ts';
-import type { LongestWait, TraceInfo } from '../../api/index.ts';
+import { getMeasureCertainty } from '../../trace/model/coverage/certainty.ts';
+import type { LongestWait, TraceInfo } from '../../trace/model/queries/queries.ts';
 
 /**
  * Returns the longest wait of a run's clients, whether or not there was an election. Returns null if no

@@ -2,8 +2,8 @@
  * Converts time buckets of client operations into the latency and throughput series for the Latency view, the
  * Cluster view and the report.
  */
-import type { OperationBucket } from '../../api/index.ts';
 import { median } from '../../runtime/quantile.ts';
+import type { OperationBucket } from '../../trace/model/queries/timeline-rows.ts';
 import { TICK_INTERVALS_NS } from '../drawing/ticks.ts';
 
 export interface TimeSeriesPoint {

@@ -1,5 +1,5 @@
 /** Describes the diagram of a linearizability violation as SVG elements, for the window and the report. */
-import type { ViolationExplanation } from '../../api/index.ts';
+import type { ViolationExplanation } from '../../checks/model/linearizability/explain.ts';
 import type { TimeScale } from '../drawing/ruler.ts';
 import { BOLD, CENTRED, label, MONO, shape, verticalLine, type SvgShape } from '../drawing/svg-shapes.ts';
 import { layoutViolationDiagram, OPERATION_BAR_HEIGHT_PX } from '../findings/violation-diagram-layout.ts';

@@ -1,7 +1,8 @@
 /** Decides what differed for the clients of two runs. `describe-comparison.ts` puts the result into words. */
-import { getVocabulary, type RunVerdict } from '../../api/index.ts';
 import { countLostWrites, NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
+import type { RunVerdict } from '../../checks/model/run-verdict.ts';
 import type { Latency } from '../../trace/model/load/latency.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
 import { listFindings } from '../findings/check-rows.ts';
 import { findGravestRule, isSeenByClients } from '../findings/describe-harm.ts';

@@ -1,7 +1,7 @@
 /** Writes the sentence with which a comparison opens, and the notes that qualify it. */
-import { formatDuration, uncapitalize } from '../../api/index.ts';
 import { NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
-import { spellCount } from '../../text/words.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { spellCount, uncapitalize } from '../../text/words.ts';
 import type { Latency } from '../../trace/model/load/latency.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { describeHarm } from '../findings/describe-harm.ts';

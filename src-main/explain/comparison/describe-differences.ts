@@ -1,15 +1,12 @@
 /** Names what differs in the setup of two runs: their settings, and the faults that only one of them had. */
-import {
-  getImportFormat,
-  getProtocolName,
-  getVocabulary,
-  isRecord,
-  type TraceInfo,
-} from '../../api/index.ts';
+import { isRecord } from '../../text/records.ts';
 import { matchActions, type ActionsSince } from '../../trace/model/actions/match-actions.ts';
 import { getOptionsAt } from '../../trace/model/actions/options-at.ts';
 import type { RunFault } from '../../trace/model/actions/run-actions.ts';
+import { getImportFormat } from '../../trace/model/coverage/imported.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import { getProtocolName, getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import {
   describeUnrepeated,
   formatFirstItems,

@@ -1,4 +1,5 @@
-import type { Nanoseconds, TraceInfo } from '../../api/index.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 
 type Lineage = Pick<TraceInfo, 'runId' | 'forkedFrom' | 'fork'>;
 

@@ -1,5 +1,7 @@
 /** Finds the time that a run with clients spent on placing its leader before a fault. It is no result of the run. */
-import type { Outage, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import type { Outage } from '../../trace/model/outages/join-outages.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { hasGeneratedScenario } from '../../trace/wording/generated-scenario.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';

@@ -1,27 +1,24 @@
 /** Loads the results of one run of a comparison. */
-import {
-  getImportFormat,
-  getMeasureCertainty,
-  getMeasuredEndNs,
-  isLeaderlessProtocol,
-  joinOutages,
-} from '../../api/index.ts';
+import { loadRunActions, type RunActions } from '../../trace/model/actions/run-actions.ts';
+import { getMeasureCertainty } from '../../trace/model/coverage/certainty.ts';
+import { getImportFormat } from '../../trace/model/coverage/imported.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { OperationMeasures } from '../../trace/model/load/client-meter.ts';
+import { cutToWindow, isOfSetup, omitSetup } from '../../trace/model/load/measured-window.ts';
+import { joinOutages } from '../../trace/model/outages/join-outages.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { BallotOutcomeCounts } from '../../trace/model/protocols/ballots.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { TraceClientMeasures, TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type {
-  BallotOutcomeCounts,
   ElectionRow,
   FaultRow,
   FindingRow,
   LeaderlessPeriodRow,
-  Nanoseconds,
   OutageRow,
-  RunMetrics,
-  TraceClientMeasures,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import { loadRunActions, type RunActions } from '../../trace/model/actions/run-actions.ts';
-import type { OperationMeasures } from '../../trace/model/load/client-meter.ts';
-import { cutToWindow, isOfSetup, omitSetup } from '../../trace/model/load/measured-window.ts';
+} from '../../trace/model/queries/rows.ts';
+import type { RunMetrics } from '../../trace/model/queries/run-metrics.ts';
 import { addInterval, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { loadRunRows } from '../summary/load-run-rows.ts';

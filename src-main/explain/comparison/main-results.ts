@@ -1,5 +1,5 @@
 /** Selects what a comparison shows beside its sentence: the results that clients notice. */
-import { formatMilliseconds } from '../../api/index.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import { WRITES_MIN } from '../slowdowns/compare-writes.ts';
 import { isWaitLikeOutage } from '../wording/client-wait.ts';
 import { NOTABLE_RATIO } from './compare-clients.ts';

@@ -1,12 +1,10 @@
 /** Measures the outages of one compared run. */
-import {
-  findLongestOutage,
-  getMeasureCertainty,
-  getMeasuredEndNs,
-  isLeaderlessProtocol,
-  joinOutages,
-} from '../../api/index.ts';
-import type { MeasureCertainty, OutageRow, TraceInfo } from '../../api/index.ts';
+import { getMeasureCertainty, type MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
+import { findLongestOutage, joinOutages } from '../../trace/model/outages/join-outages.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { OutageRow } from '../../trace/model/queries/rows.ts';
 
 export interface OutageTime {
   /** 0 if there was no outage. It means nothing if `certainty` is `unknown`. */

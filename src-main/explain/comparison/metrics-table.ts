@@ -1,22 +1,19 @@
 /** Builds the table that compares the metrics of two runs. */
+import { interpolateMedian } from '../../runtime/quantile.ts';
+import { formatMeasurement } from '../../text/amounts.ts';
 import {
   getMeasureCertainty,
   COST_MEASURES,
-  formatMeasurement,
-  getLeaderlessTimeMs,
-  getMeasuredEndNs,
-  getVocabulary,
-  interpolateMedian,
   measureCampaign,
-} from '../../api/index.ts';
-import type {
-  MeasureCertainty,
-  ElectionRow,
-  OperationMetrics,
-  ProtocolVocabulary,
-  ConsensusCosts,
-  RunMetricName,
-} from '../../api/index.ts';
+  type MeasureCertainty,
+  type RunMetricName,
+} from '../../trace/model/coverage/certainty.ts';
+import { getLeaderlessTimeMs } from '../../trace/model/elections/leaderless-periods.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
+import type { OperationMetrics, ConsensusCosts } from '../../trace/model/queries/run-metrics.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { listLeaderlessDurationsMs } from '../charts/distribution-metrics.ts';
 import type { Latency } from '../../trace/model/load/latency.ts';
@@ -174,7 +171,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     ...electionGroups(a, b),
     {
       title: 'Operations',
-      rows: [...operationRows(a, b).map((one) => qualify('operations', one))],
+      rows: operationRows(a, b).map((one) => qualify('operations', one)),
     },
     {
       title: 'Clients in the measured time',

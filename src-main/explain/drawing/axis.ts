@@ -1,5 +1,6 @@
 /** Converts between timestamps and x positions in the Timeline, for both time order and causal order. */
-import type { MessageRow, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { MessageRow } from '../../trace/model/queries/rows.ts';
 import type { Viewport } from './viewport.ts';
 import { timeToX, xToTime } from './viewport.ts';
 

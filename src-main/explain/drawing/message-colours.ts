@@ -1,4 +1,4 @@
-import type { MessageSymbol } from '../../api/index.ts';
+import type { MessageSymbol } from '../../trace/model/protocols/message-type-info.ts';
 import type { ColourName } from './tokens.ts';
 
 /** The colour of each kind of message, shared by all views. */

@@ -2,8 +2,8 @@
  * Turns the design tokens into a palette for canvas drawing: plain colours, fonts, and fills with readable
  * text colours.
  */
-import { FULL_COVERAGE, RAFT_VOCABULARY } from '../../api/index.ts';
-import type { Coverage, ProtocolVocabulary } from '../../api/index.ts';
+import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import { GREY, formatColour, ensureTextContrast, mixColours, parseColour } from './colour.ts';
 import type { Rgb } from './colour.ts';
 import type { ColourName, DesignTokens } from './tokens.ts';

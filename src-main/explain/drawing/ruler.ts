@@ -2,7 +2,6 @@
  * The time scales of the Timeline ruler: time since the start of the run, time relative to a chosen origin,
  * and wall-clock time.
  */
-import type { MachineSleep, TraceInfo } from '../../api/index.ts';
 import {
   formatTimestamp,
   getTimestampDecimals,
@@ -10,6 +9,7 @@ import {
   type TimePrecision,
 } from '../../text/time-format.ts';
 import { hasServerClocks, hasTimesOfDay } from '../../trace/model/coverage/coverage.ts';
+import type { MachineSleep, TraceInfo } from '../../trace/model/queries/queries.ts';
 import { getDecimalsForTimeStep } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 

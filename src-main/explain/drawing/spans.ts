@@ -1,6 +1,6 @@
 /** Helpers for elections and faults, which the Timeline draws as horizontal bars above the nodes' rows. */
-import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { ElectionRow, FaultRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 import type { Span } from '../../formats/model/lane-picture.ts';
 

@@ -2,7 +2,7 @@
  * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same code can
  * draw on screen and export a vector image. It implements only what the views use.
  */
-import { escapeMarkup } from '../../api/index.ts';
+import { escapeMarkup } from '../../text/escape-markup.ts';
 
 type Offset = readonly [x: number, y: number];
 

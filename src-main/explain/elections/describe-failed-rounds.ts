@@ -1,6 +1,8 @@
 /** Sums up the rounds of an election that did not end it. */
-import { formatMilliseconds, type ElectionRound, type ProtocolVocabulary } from '../../api/index.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import { spellCount } from '../../text/words.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRound } from '../../trace/model/rounds/election-rounds.ts';
 import { describeOutcome } from './describe-round.ts';
 
 /** A part of an election is named after the largest one if it took at least this share of the time. */

@@ -1,13 +1,9 @@
 /** Puts the outcome of a round into words. */
-import { formatDuration, hasServerClocks } from '../../api/index.ts';
-import type {
-  Candidacy,
-  Coverage,
-  ElectionRound,
-  NodeId,
-  ProtocolVocabulary,
-  Vote,
-} from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { hasServerClocks, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { Candidacy, ElectionRound, Vote } from '../../trace/model/rounds/election-rounds.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import {
   hasStatus,

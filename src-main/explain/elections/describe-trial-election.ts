@@ -1,7 +1,10 @@
 /** Says who votes for a candidate in a run with given logs, and why. */
 import { readChangedRules } from '../../consensus/changed-rules/changed-rules.ts';
-import { getQuorumSize, listVoters, readQuorums } from '../../api/index.ts';
-import type { ClusterState, NodeId, NodeState, RefusedVote, TrialElection } from '../../api/index.ts';
+import { listVoters } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { getQuorumSize, readQuorums } from '../../trace/model/quorums.ts';
+import type { RefusedVote, TrialElection } from '../../trace/model/state/given-logs-state.ts';
+import type { ClusterState, NodeState } from '../../trace/model/state/state.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
 export interface VoteGroup {

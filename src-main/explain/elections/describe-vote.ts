@@ -1,5 +1,8 @@
 /** Puts one voter's answer to one candidate into words. */
-import type { MessageId, NodeId, ProtocolVocabulary, Vote, VoteStatus } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { MessageId } from '../../trace/model/events.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { Vote, VoteStatus } from '../../trace/model/rounds/election-rounds.ts';
 
 export interface VoteCell {
   /** A few words, such as `✓ itself`, `✗ newer log` or `request lost`. Empty if the node was not a voter. */

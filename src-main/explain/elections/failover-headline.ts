@@ -1,7 +1,9 @@
 /** The two sentences above the chart of a run's failovers. */
-import { formatMilliseconds, interpolateMedian } from '../../api/index.ts';
-import type { Coverage, LeaderlessPeriodRow } from '../../api/index.ts';
+import { interpolateMedian } from '../../runtime/quantile.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import { spellCount, spellNumber } from '../../text/words.ts';
+import type { Coverage } from '../../trace/model/coverage/coverage.ts';
+import type { LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import { capitalize } from '../wording/format.ts';
 import { ALL_BARS_MAX, formatFailoverTime, sortSlowestFirst, type Failover } from './failovers.ts';
 import type { LoadedFailover } from './load-failovers.ts';

@@ -1,16 +1,18 @@
 /** Lists the failovers of a run, and chooses those that a chart shows. */
+import type { Incident } from '../../formats/model/incidents.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import {
-  findOpenPeriod,
-  formatMilliseconds,
   formatWithCertainty,
-  getLeaderlessTimeMs,
   getMeasureCertainty,
-  getMeasuredEndNs,
   getRounding,
-  hasServerClocks,
-  isFirstElection,
-} from '../../api/index.ts';
-import type { ElectionRow, Incident, MeasureCertainty, Nanoseconds } from '../../api/index.ts';
+  type MeasureCertainty,
+} from '../../trace/model/coverage/certainty.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { findOpenPeriod, isFirstElection } from '../../trace/model/elections/find-failover.ts';
+import { getLeaderlessTimeMs } from '../../trace/model/elections/leaderless-periods.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 
 export interface Failover {

@@ -1,5 +1,6 @@
 /** Loads the rounds of the failovers that a chart shows. */
-import type { ElectionRounds, TraceQueryFunction } from '../../api/index.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ElectionRounds } from '../../trace/model/rounds/election-rounds.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import type { Failover } from './failovers.ts';
 import { HEARD_SHARE_MIN } from './slowest-part.ts';

@@ -1,12 +1,11 @@
 /** Says how the leader was lost at the start of a failover, from the same claim as the summary. */
-import { getVocabulary, hasServerClocks } from '../../api/index.ts';
-import type {
-  ClaimOf,
-  LeaderlessPeriodRow,
-  Nanoseconds,
-  NodeId,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { ClaimOf } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import { loadEventsAround } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { hedge } from '../summary/fault-sentences.ts';

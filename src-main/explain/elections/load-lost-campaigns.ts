@@ -1,17 +1,16 @@
 /** Finds the elections that the steps of a run with given logs started, and that their candidates did not win. */
-import { reduceAnswer, startTrialElection } from '../../api/index.ts';
-import type {
-  EventDetail,
-  EventFilter,
-  Nanoseconds,
-  NodeId,
-  Term,
-  TraceEvent,
-  TraceQueryFunction,
-  TrialElection,
-} from '../../api/index.ts';
+import type { NodeId, Term } from '../../consensus/replica.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
+import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { GivenLogsStart } from '../../trace/model/given-logs-start.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { EventFilter } from '../../trace/model/queries/query-schemas.ts';
+import type { EventDetail } from '../../trace/model/queries/rows.ts';
+import {
+  reduceAnswer,
+  startTrialElection,
+  type TrialElection,
+} from '../../trace/model/state/given-logs-state.ts';
 import { describeResult, describeVotes } from './describe-trial-election.ts';
 
 export interface LostCampaign {

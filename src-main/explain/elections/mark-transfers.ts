@@ -1,5 +1,5 @@
 /** Tells planned transfers of leadership from failovers, by the same claim as the summary. */
-import type { TraceQueryFunction } from '../../api/index.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { findTriggers, type RunRows } from '../summary/find-incidents.ts';
 import { claimLoss, findWonElection } from '../summary/loss-claim.ts';
 import type { Failover } from './failovers.ts';

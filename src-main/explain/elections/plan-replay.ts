@@ -1,6 +1,9 @@
 /** Plans the replay of an election: each round at a speed that suits it, without the waits between rounds. */
-import { formatDuration } from '../../api/index.ts';
-import type { ElectionRound, ElectionRow, Nanoseconds, ProtocolVocabulary } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
+import type { ElectionRound } from '../../trace/model/rounds/election-rounds.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
 import { pluralize } from '../wording/format.ts';
 import { describeRound } from './describe-round.ts';

@@ -1,15 +1,16 @@
 /** Lays out an election as a table with one row per candidate and one column per voter. */
-import { formatCampaign, formatMeasure, formatMilliseconds, hasServerClocks } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import { formatCampaign, formatMeasure, type RunMetricName } from '../../trace/model/coverage/certainty.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type {
   Candidacy,
   ElectionRound,
   ElectionRounds,
-  ElectionRow,
-  Nanoseconds,
-  NodeId,
   RoundOutcome,
-  RunMetricName,
-} from '../../api/index.ts';
+} from '../../trace/model/rounds/election-rounds.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
 import { describeRoundDetail, formatRoundResult, sortNodes } from './describe-round.ts';

@@ -1,15 +1,17 @@
 /** Names what cost the most time in an election. */
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import {
   formatCampaign,
   formatMeasure,
-  formatMilliseconds,
-  getFaultEffect,
   getMeasureCertainty,
   measureCampaign,
-  hasServerClocks,
-} from '../../api/index.ts';
+} from '../../trace/model/coverage/certainty.ts';
+import { hasServerClocks, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRound, ElectionRounds } from '../../trace/model/rounds/election-rounds.ts';
 import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
-import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
 import { findLeadingCandidacy, isFutile } from '../../trace/model/rounds/group-rounds.ts';
 import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { capitalize, formatList } from '../wording/format.ts';

@@ -1,5 +1,5 @@
 /** Finds the rows in which the ends of two runs of the same steps differ. */
-import type { EndCall, EndState } from '../../api/index.ts';
+import type { EndCall, EndState } from '../../api/end-state.ts';
 
 /** Returns whether each node differs. A node that the other run lacks does. Without another run, none does. */
 export function findNodeDifferences(own: EndState, other: EndState = own): boolean[] {

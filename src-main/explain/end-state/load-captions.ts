@@ -1,6 +1,7 @@
 /** Loads the captions that the steps of a scenario recorded. */
-import type { Nanoseconds, TraceQueryFunction } from '../../api/index.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 
 export interface Caption {
   readonly atNs: Nanoseconds;

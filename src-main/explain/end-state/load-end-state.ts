@@ -1,25 +1,15 @@
 /** Loads what each node holds and what the clients saw at the end of a small run. */
-import {
-  capitalize,
-  formatValue,
-  formatWrite,
-  getVocabulary,
-  isNodeDown,
-  LISTED_FATES_MAX,
-  SHORT_LOG_ENTRIES_MAX,
-} from '../../api/index.ts';
-import type {
-  EndCall,
-  EndNode,
-  EndState,
-  ManualOperation,
-  NodeLogsSlice,
-  NodeState,
-  ProtocolVocabulary,
-  TraceQueryFunction,
-  WriteFates,
-} from '../../api/index.ts';
+import type { EndCall, EndNode, EndState } from '../../api/end-state.ts';
 import type { RuleId } from '../../checks/model/rule-book.ts';
+import { capitalize } from '../../text/words.ts';
+import { LISTED_FATES_MAX, type WriteFates } from '../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { SHORT_LOG_ENTRIES_MAX, type NodeLogsSlice } from '../../trace/model/queries/log-window.ts';
+import type { ManualOperation } from '../../trace/model/queries/manual-operations.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
+import { formatValue, formatWrite } from '../../trace/wording/format-write.ts';
 import { getFateTone, nameFate } from '../fates/describe-fate.ts';
 import { describeHarm, findGravestRule } from '../findings/describe-harm.ts';
 import { getRoleOrStatusLabel, namePromise } from '../wording/nodes.ts';

@@ -1,5 +1,8 @@
 /** Says in an incident's effect on clients what became of the writes, made by steps or by hand, that it affected. */
-import type { ElectionRow, Incident, TraceInfo, WriteFate } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { WriteFate } from '../../trace/model/fates/write-fate.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import { describeNotableWrites } from './describe-notable-writes.ts';
 import type { RunFates } from './load-run-fates.ts';
 

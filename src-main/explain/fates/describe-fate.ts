@@ -1,13 +1,10 @@
 /** Describes what became of one write or read, for the console, the Inspector, Latency and the terminal. */
-import {
-  capitalize,
-  formatDuration,
-  formatList,
-  formatValue,
-  formatWrite,
-  pluralize,
-} from '../../api/index.ts';
-import type { Fate, NodeId, ProtocolVocabulary, StaleRead, WriteFate, WriteStyle } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { capitalize, formatList, pluralize } from '../../text/words.ts';
+import type { Fate, StaleRead, WriteFate } from '../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { formatValue, formatWrite, type WriteStyle } from '../../trace/wording/format-write.ts';
 
 export interface FateWording {
   readonly words: ProtocolVocabulary;

@@ -1,16 +1,14 @@
 /** Names the writes that did not end as their clients hoped or believe, and the stale reads. */
-import {
-  formatList,
-  formatQuorumCount,
-  formatValue,
-  formatWrite,
-  getVocabulary,
-  pluralize,
-  uncapitalize,
-} from '../../api/index.ts';
-import type { NodeId, ProtocolVocabulary, StaleRead, TraceInfo, WriteFate } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatList, pluralize, uncapitalize } from '../../text/words.ts';
+import type { StaleRead, WriteFate } from '../../trace/model/fates/write-fate.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { formatQuorumCount } from '../../trace/model/quorums.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { formatValue, formatWrite } from '../../trace/wording/format-write.ts';
 import { areAllWritesListed, type RunFates } from './load-run-fates.ts';
 
 /** Writes of one kind share a sentence. The gravest kind is first. */

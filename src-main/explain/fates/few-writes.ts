@@ -1,12 +1,10 @@
 /** Describes a run whose writes are too few for a typical latency, by their fates. */
-import { capitalize, FATES, formatDuration, formatList, spellNumber } from '../../api/index.ts';
-import type {
-  ProtocolVocabulary,
-  TraceInfo,
-  TraceQueryFunction,
-  WriteFate,
-  WriteFates,
-} from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { capitalize, formatList, spellNumber } from '../../text/words.ts';
+import { FATES, type WriteFate, type WriteFates } from '../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { nameFate } from './describe-fate.ts';
 
 /** Up to this many writes are listed one by one. */

@@ -1,6 +1,8 @@
 /** Loads what became of the writes of a whole run, for its summary and its JSON output. */
-import type { Fate, FateTotals, TraceInfo, TraceQueryFunction, WriteFates } from '../../api/index.ts';
 import type { FateFields } from '../../formats/model/incidents.ts';
+import type { Fate, FateTotals, WriteFates } from '../../trace/model/fates/write-fate.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { OptionalParts } from '../summary/opening/optional-parts.ts';
 
 export interface RunFates extends WriteFates {

@@ -2,23 +2,16 @@
  * Arranges a run's verdict for the Checks view, the Summary and reports. Until a trace has been checked, the
  * live checker's status and the recorded findings take its place.
  */
-import type {
-  FindingRow,
-  LiveCheckResults,
-  LiveRuleStatus,
-  FindingWithEvidence,
-  RunVerdict,
-  TraceCheckResult,
-} from '../../api/index.ts';
-import {
-  getRuleOutcome,
-  describeStaleness,
-  getVocabulary,
-  isDiskFinding,
-  toRunVerdict,
-} from '../../api/index.ts';
 import { countLostWrites, NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
 import { getSymptomRank, orderFindings } from '../../checks/model/finding-order.ts';
+import { isDiskFinding } from '../../checks/model/recorded-findings.ts';
+import { toRunVerdict, type RunVerdict } from '../../checks/model/run-verdict.ts';
+import { describeStaleness } from '../../checks/model/staleness.ts';
+import type { FindingWithEvidence, TraceCheckResult } from '../../checks/model/verdict.ts';
+import { getRuleOutcome } from '../../trace/model/coverage/rule-outcome.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { FindingRow } from '../../trace/model/queries/rows.ts';
+import type { LiveCheckResults, LiveRuleStatus } from '../../trace/model/state/live-snapshot.ts';
 import { formatLostWrites } from './describe-harm.ts';
 import { listCountNotes } from './describe-findings.ts';
 import type { SelectedItem } from '../following/selected-item.ts';

@@ -5,7 +5,7 @@
  * ordering can explain. Timestamps are spaced evenly instead of to scale, so that a 1 ms read and a write
  * from an hour earlier are both visible.
  */
-import type { ExplainedOperation, ViolationExplanation } from '../../api/index.ts';
+import type { ExplainedOperation, ViolationExplanation } from '../../checks/model/linearizability/explain.ts';
 import { RUN_TIME_SCALE, type TimeScale } from '../drawing/ruler.ts';
 import { assignSpansToRows } from '../drawing/spans.ts';
 

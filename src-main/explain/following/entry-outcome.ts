@@ -2,21 +2,18 @@
  * Summarizes the outcome of a write and which nodes have it. The inspector shows this summary when the user
  * follows a log entry or a client operation.
  */
+import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
+import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
+import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
+import type { Fate } from '../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import type {
   EntryLifecycle,
-  EventId,
-  Fate,
-  LogIndex,
   MissingLifecycleStep,
-  Nanoseconds,
-  NodeId,
   OperationLifecycle,
-  ProtocolVocabulary,
   LifecycleStep,
   LifecycleStage,
-  Term,
-} from '../../api/index.ts';
-import { formatDuration, formatTimestamp } from '../../api/index.ts';
+} from '../../trace/model/queries/lifecycles.ts';
 import { describeFate, describeStaleRead, getFateTone, nameFate } from '../fates/describe-fate.ts';
 import { capitalize, formatCount, formatList, pluralize } from '../wording/format.ts';
 

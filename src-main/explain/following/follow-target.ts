@@ -2,8 +2,8 @@
  * Defines the items that the user can follow through the cluster (a message, a log entry or a client
  * operation), and converts them to and from text for links and user input.
  */
-import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { ProtocolVocabulary, TraceEvent } from '../../api/index.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 
 export type FollowTarget =
   /** An event or the message that it sent, with its causes and effects. */

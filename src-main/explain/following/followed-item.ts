@@ -2,25 +2,19 @@
  * Converts the history of a log entry, a client operation or a causal chain of events into one common format
  * for the timeline and the inspector.
  */
-import { RAFT_VOCABULARY, stripWorkloadValuePadding } from '../../api/index.ts';
+import type { LogIndex, OperationId, Term } from '../../consensus/replica.ts';
+import { stripWorkloadValuePadding } from '../../text/words.ts';
+import type { EventId, MessageId, Nanoseconds, SourceId } from '../../trace/model/events.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import type {
   EntryLifecycle,
-  EventDetail,
-  EventId,
-  LogIndex,
-  MessageId,
-  MessageRow,
   MissingLifecycleStep,
-  Nanoseconds,
-  OperationId,
   OperationLifecycle,
-  ProtocolVocabulary,
-  QueryResult,
-  SourceId,
   LifecycleStep,
   LifecycleStage,
-  Term,
-} from '../../api/index.ts';
+} from '../../trace/model/queries/lifecycles.ts';
+import type { QueryResult } from '../../trace/model/queries/queries.ts';
+import type { EventDetail, MessageRow } from '../../trace/model/queries/rows.ts';
 import { getMessageIdOfEvent } from '../wording/events.ts';
 import { capitalize, formatCount } from '../wording/format.ts';
 import { layOutWaterfall, type Waterfall } from '../writes/waterfall.ts';

@@ -2,7 +2,8 @@
  * Formats the steps that were expected for a log entry or client operation but never happened, such as
  * replication to a node. Each reason gets one line.
  */
-import type { MissingLifecycleStep, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { MissingLifecycleStep } from '../../trace/model/queries/lifecycles.ts';
 import { formatList } from '../wording/format.ts';
 
 /** Merges lines that differ only in the node: `never replicated to n1, n3 and n4: …`. */

@@ -1,7 +1,9 @@
 /** Narrates the ballots of basic Paxos for the latest slot, until a value is chosen. */
-import { formatMilliseconds, formatWrite } from '../../api/index.ts';
-import type { LogIndex, Term, WriteFate } from '../../api/index.ts';
+import type { LogIndex, Term } from '../../consensus/replica.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import type { EventOf } from '../../trace/model/events.ts';
+import type { WriteFate } from '../../trace/model/fates/write-fate.ts';
+import { formatWrite } from '../../trace/wording/format-write.ts';
 import { findCompetingProposers } from '../wording/ballots.ts';
 import {
   formatNodes,

@@ -1,8 +1,9 @@
 /** Counts the voters that have a write on disk, with the configuration at that time. */
-import { countQuorum, formatQuorumCount, getClusterVoters, readQuorums } from '../../api/index.ts';
-import type { Voters, WriteFate } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import type { EventOf } from '../../trace/model/events.ts';
+import type { WriteFate } from '../../trace/model/fates/write-fate.ts';
+import { countQuorum, formatQuorumCount, readQuorums, type Voters } from '../../trace/model/quorums.ts';
+import { getClusterVoters } from '../../trace/model/state/members.ts';
 import { loadEvents, type NarratedCount, type NarrationSource } from './happening.ts';
 
 /** Returns the voters with which a node made a decision. That decision may itself have changed them. */

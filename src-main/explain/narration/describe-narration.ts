@@ -1,6 +1,9 @@
 /** Writes the sentence above the cluster from a narration, the current incident and the state of the cluster. */
-import { findRunningLeader, getVocabulary, selectClaims } from '../../api/index.ts';
-import type { ClusterState, Incident, TraceInfo } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { findRunningLeader, type ClusterState } from '../../trace/model/state/state.ts';
 import { isOutage } from '../summary/describe-claims.ts';
 import { findCompetingProposers } from '../wording/ballots.ts';
 import { describeClusterState, describeMissingQuorum } from '../wording/cluster-state.ts';

@@ -1,7 +1,8 @@
 /** Narrates the elections of Raft and Multi-Paxos, and the end of a leadership. */
-import { countQuorum, formsQuorum, hasBallots, readQuorums } from '../../api/index.ts';
-import type { NodeId, Term, Voters } from '../../api/index.ts';
+import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { EventOf } from '../../trace/model/events.ts';
+import { hasBallots } from '../../trace/model/protocols/protocols.ts';
+import { countQuorum, formsQuorum, readQuorums, type Voters } from '../../trace/model/quorums.ts';
 import { loadDecidingVoters } from './counts.ts';
 import {
   formatNodes,

@@ -1,7 +1,10 @@
 /** Narrates the start and the end of faults, and the nodes that caught up afterwards. */
-import { findLogRangeAtIndex, findRunningLeader, isNodeDown, takesNodeDown } from '../../api/index.ts';
-import type { FaultRow, LogIndex, Nanoseconds, NodeId } from '../../api/index.ts';
+import type { LogIndex, NodeId } from '../../consensus/replica.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { takesNodeDown } from '../../trace/model/faults/effects.ts';
 import { formatLinkName, listLinksBetweenGroups } from '../../trace/model/faults/links.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import { findLogRangeAtIndex, findRunningLeader, isNodeDown } from '../../trace/model/state/state.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
 

@@ -1,19 +1,15 @@
 /** The types and helpers that all parts of a narration share. */
-import { formatList } from '../../api/index.ts';
-import type {
-  ClusterState,
-  EventFilter,
-  EventKind,
-  Nanoseconds,
-  NodeId,
-  ProtocolVocabulary,
-  QuorumCount,
-  TraceInfo,
-  TraceQueryFunction,
-  WriteFate,
-} from '../../api/index.ts';
 import type { TransitionReason } from '../../consensus/reasons.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatList } from '../../text/words.ts';
+import type { EventOf, EventKind, Nanoseconds } from '../../trace/model/events.ts';
+import type { WriteFate } from '../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { EventFilter } from '../../trace/model/queries/query-schemas.ts';
+import type { QuorumCount } from '../../trace/model/quorums.ts';
+import type { ClusterState } from '../../trace/model/state/state.ts';
 import { sortNodes } from '../elections/describe-round.ts';
 
 export type Topic =

@@ -1,14 +1,13 @@
 /** Finds the latest things that matter at one time of a run. */
-import { formatWrite, getVocabulary, LISTED_FATES_MAX, MANUAL_CLIENT } from '../../api/index.ts';
-import type {
-  ClusterState,
-  LogIndex,
-  Nanoseconds,
-  TraceInfo,
-  TraceQueryFunction,
-  WriteFate,
-} from '../../api/index.ts';
+import type { LogIndex } from '../../consensus/replica.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { LISTED_FATES_MAX, MANUAL_CLIENT, type WriteFate } from '../../trace/model/fates/write-fate.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ClusterState } from '../../trace/model/state/state.ts';
+import { formatWrite } from '../../trace/wording/format-write.ts';
 import { loadBallotHappenings } from './ballots.ts';
 import { loadElectionHappenings } from './elections.ts';
 import { loadCatchUp, loadFaultHappenings, type CatchUp } from './faults.ts';

@@ -1,6 +1,6 @@
 /** Finds the nodes that refused a vote, a promise or a value, and says why. */
-import type { Nanoseconds, Term } from '../../api/index.ts';
-import type { EventOf } from '../../trace/model/events.ts';
+import type { Term } from '../../consensus/replica.ts';
+import type { EventOf, Nanoseconds } from '../../trace/model/events.ts';
 import { isRejectionByPeer } from '../../trace/model/rejections.ts';
 import {
   formatNodes,

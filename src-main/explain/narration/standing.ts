@@ -1,8 +1,14 @@
 /** Says what is still wrong at the narrated time: a write that is not committed, or a leader without a quorum. */
-import { canCommit, formatWrite, hasBallots, readQuorums } from '../../api/index.ts';
-import type { ClusterState, NodeId, NodeState, ProtocolVocabulary, TraceInfo } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { canCommit } from '../../trace/model/elections/can-commit.ts';
 import { blocksLink } from '../../trace/model/faults/effects.ts';
 import { formatLinkName } from '../../trace/model/faults/links.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { hasBallots } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { readQuorums } from '../../trace/model/quorums.ts';
+import type { ClusterState, NodeState } from '../../trace/model/state/state.ts';
+import { formatWrite } from '../../trace/wording/format-write.ts';
 import { countCopies, formatShare } from './counts.ts';
 import type { Happening, NarratedCount, NarrationSource } from './happening.ts';
 import { formatWrites } from './writes.ts';

@@ -1,7 +1,9 @@
 /** Narrates what was stored, committed and removed. Every statement about a write comes from its fate. */
-import { formatList, formatWrite, hasBallots, pluralize } from '../../api/index.ts';
-import type { Nanoseconds, WriteFate } from '../../api/index.ts';
-import { spellCount } from '../../text/words.ts';
+import { spellCount, formatList, pluralize } from '../../text/words.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { WriteFate } from '../../trace/model/fates/write-fate.ts';
+import { hasBallots } from '../../trace/model/protocols/protocols.ts';
+import { formatWrite } from '../../trace/wording/format-write.ts';
 import { countCopies, formatShare, loadDecidingVoters } from './counts.ts';
 import {
   formatNodes,

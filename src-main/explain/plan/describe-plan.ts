@@ -1,15 +1,9 @@
 /** The text of the cells in a plan's table, which the window and `quorum-lab plan` share. */
-import {
-  formatEstimate,
-  formatList,
-  formatMilliseconds,
-  PLAN_SYSTEM_NAMES,
-  type Plan,
-  type PlanRange,
-  type PlanRow,
-  type PlanTimers,
-  type PlanZone,
-} from '../../api/index.ts';
+import { PLAN_SYSTEM_NAMES, type PlanTimers, type PlanZone } from '../../experiments/model/plan-request.ts';
+import type { Plan, PlanRange, PlanRow } from '../../experiments/model/plan.ts';
+import { formatEstimate } from '../../text/amounts.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import { formatList } from '../../text/words.ts';
 import { pluralize } from '../wording/format.ts';
 
 /** Formats a predicted time: `41.2 ms`, `1.36 s`, or `unknown`. */

@@ -1,5 +1,6 @@
 /** Paints the replicas of all ranges, node by node. */
-import type { GroupOverview, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { fitName } from '../wording/member-names.ts';
 import { COLUMN_LABEL_PX, ZONE_LABEL_PX, type RangeLayout, type ReplicaTile } from './range-layout.ts';

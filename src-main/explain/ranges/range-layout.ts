@@ -3,7 +3,8 @@
  * column. Otherwise each node's replicas are packed and sorted by their marks, so that they read like a stacked
  * bar. All lengths are in logical pixels.
  */
-import type { GroupOverview, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { GroupOverview } from '../../trace/model/groups.ts';
 import { getReplicaMark, REPLICA_MARKS, type RangeStates, type ReplicaMark } from './range-states.ts';
 
 export interface ReplicaTile {

@@ -1,5 +1,8 @@
 /** Computes the state of every range and node at one time. */
-import type { GroupNodeChange, GroupOutages, GroupOverview, Nanoseconds, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { GroupOutages } from '../../trace/model/group-outages.ts';
+import type { GroupNodeChange, GroupOverview } from '../../trace/model/groups.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 
 /** A range is `starting` until its first election ends. */

@@ -1,5 +1,6 @@
 /** Describes the chart of the share of ranges that are unavailable. */
-import type { GroupOutages, GroupOverview, UnavailableStep } from '../../api/index.ts';
+import type { GroupOutages, UnavailableStep } from '../../trace/model/group-outages.ts';
+import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { TimeChartDescription } from '../charts/chart-description.ts';
 import type { DesignTokens } from '../drawing/tokens.ts';
 import { formatFaultList } from '../charts/fault-list.ts';

@@ -1,5 +1,5 @@
 /** The remedies for etcd. */
-import type { RemedyId } from '../../api/index.ts';
+import type { RemedyId } from '../../formats/model/diagnosis.ts';
 import type { Remedy, RemedyStep } from './remedy.ts';
 
 const PAGES = {

@@ -1,5 +1,8 @@
 /** Decides whether the logs show that a failure was repaired. */
-import type { Incident, NodeId, RemedyId, ServerWarningKind } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { RemedyId } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
 import type { Warning } from '../causes/log-evidence.ts';
 import { INCONSISTENCY_KINDS } from '../causes/member-failures.ts';
 import type { LoadedEvent } from '../causes/run-events.ts';

@@ -1,4 +1,5 @@
-import type { Incident, RemedyId } from '../../api/index.ts';
+import type { RemedyId } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { ETCD_REMEDIES } from './etcd-remedies.ts';
 import type { Remedy } from './remedy.ts';
 

@@ -1,6 +1,9 @@
 /** Bounds the starts and ends that the logs do not show, by the quorum and the outage that they do show. */
-import { formatDuration, getQuorumSize, MAJORITY, selectClaims, type Nanoseconds } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
 import type { ModelInputs } from '../../formats/model/reproduction.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 import type { IncidentContext, PlannedFault } from './cause-faults.ts';
 import type { Estimate, Notes } from './cluster-settings.ts';
 

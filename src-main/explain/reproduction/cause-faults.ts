@@ -1,9 +1,12 @@
 /** Turns one diagnosed cause into faults, with the times that its evidence gives. */
-import { formatDuration, selectClaims } from '../../api/index.ts';
-import type { Cause, FaultRow, Incident, Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type Cause } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
-import { formatEventId } from '../../trace/model/events.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { formatEventId, type Nanoseconds, type ServerWarningKind } from '../../trace/model/events.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { LogEvidence, Warning } from '../causes/log-evidence.ts';
 import { SECOND } from '../causes/time-windows.ts';
 

@@ -1,7 +1,9 @@
 /** Chooses the profile, the timers and the PreVote setting of a reproduction. */
-import { formatDuration, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
-import type { Incident, TimerProfileSummary } from '../../api/index.ts';
+import type { TimerProfileSummary } from '../../api/contract.ts';
+import { readEtcdDistribution, readLoggingSystems } from '../../formats/model/import-summary.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { ModelEvidence, ModelInput, ReproducedSettings } from '../../formats/model/reproduction.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
 import { findPreVote, listLoggedSetting } from '../causes/run-timers.ts';
 import { formatList } from '../wording/format.ts';

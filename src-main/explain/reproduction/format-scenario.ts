@@ -1,7 +1,7 @@
 /** Writes the YAML of a reproduction. */
-import { replaceUnprintable } from '../../api/index.ts';
-import type { NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import type { PlannedFault } from './cause-faults.ts';
 import type { Notes } from './cluster-settings.ts';
 import type { OtherOptions } from './other-options.ts';

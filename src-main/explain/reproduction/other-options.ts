@@ -1,6 +1,6 @@
 /** Chooses the options of a reproduction besides its timers and PreVote. */
-import { readLoggingSystems } from '../../api/index.ts';
-import type { Incident } from '../../api/index.ts';
+import { readLoggingSystems } from '../../formats/model/import-summary.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { ModelInput } from '../../formats/model/reproduction.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
 import { listLoggedSetting } from '../causes/run-timers.ts';

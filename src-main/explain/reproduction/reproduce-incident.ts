@@ -1,12 +1,16 @@
 /** Turns a diagnosed incident into a scenario. */
-import { getQuorumSize, hasServerClocks, MAJORITY, readLoggingSystems } from '../../api/index.ts';
-import type { Incident, NodeId, TraceQueryFunction } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { readLoggingSystems } from '../../formats/model/import-summary.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type {
   ModelEvidence,
   ModelInput,
   ReproducingScenario,
   Reproduction,
 } from '../../formats/model/reproduction.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 import { loadLogEvidence, type DiagnosedRun } from '../causes/log-evidence.ts';
 import { listLoggedSetting } from '../causes/run-timers.ts';
 import { getSystemFamily } from '../causes/system-family.ts';

@@ -1,5 +1,5 @@
 /** Decides how much of an interval without a new fault a model repeats, so that its runs stay short. */
-import type { Nanoseconds } from '../../api/index.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 
 interface Interval {
   readonly fromNs: Nanoseconds;

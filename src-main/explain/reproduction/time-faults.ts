@@ -1,4 +1,5 @@
-import { formatDuration, type NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import type { BoundedFault } from './bound-faults.ts';
 import type { IncidentContext } from './cause-faults.ts';
 import type { Notes } from './cluster-settings.ts';

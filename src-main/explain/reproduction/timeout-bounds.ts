@@ -1,5 +1,5 @@
 /** Bounds the election timeout of servers that did not log it, from the times at which their timers expired. */
-import type { Incident } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { median } from '../../runtime/quantile.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
 import { listTimeouts } from '../causes/run-timers.ts';

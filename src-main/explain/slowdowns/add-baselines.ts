@@ -1,5 +1,5 @@
 /** Chooses the time with which each period is compared. */
-import type { TraceInfo } from '../../api/index.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import {
   compareWrites,
   FEW_WRITES_MIN,

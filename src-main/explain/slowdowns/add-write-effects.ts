@@ -1,14 +1,15 @@
 /** Gives every fault and incident of a run its effect on writes. */
-import { blocksLink, haltsNode, hasClientTimes } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { Span } from '../../formats/model/lane-picture.ts';
 import type {
   DescribedSlowdown,
-  Incident,
   Slowdown,
-  TraceQueryFunction,
   UnknownEffectReason,
   WriteEffect,
-} from '../../api/index.ts';
-import type { Span } from '../../formats/model/lane-picture.ts';
+} from '../../formats/model/slowdowns.ts';
+import { hasClientTimes } from '../../trace/model/coverage/coverage.ts';
+import { blocksLink, haltsNode } from '../../trace/model/faults/effects.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { readRunTimers } from '../causes/run-timers.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';

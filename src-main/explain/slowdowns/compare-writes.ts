@@ -1,5 +1,6 @@
 /** Decides whether the writes of some periods were worse than those of a baseline. */
-import { getFaultEffect, type Slowdown } from '../../api/index.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
 import { STALL_NS_MIN } from '../../trace/model/outages/normal-latency.ts';
 import { getPercentileMs } from '../../trace/model/queries/latency.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';

@@ -1,15 +1,15 @@
 /** Puts slowdowns and the effects of faults into words. */
-import { blocksLink, formatDuration, haltsNode } from '../../api/index.ts';
-import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type {
   DescribedSlowdown,
-  FaultRow,
-  Incident,
   Slowdown,
   UnknownEffectReason,
   WriteEffect,
-} from '../../api/index.ts';
-import { delaysWrites } from '../../trace/model/faults/effects.ts';
+} from '../../formats/model/slowdowns.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
+import { delaysWrites, blocksLink, haltsNode } from '../../trace/model/faults/effects.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';

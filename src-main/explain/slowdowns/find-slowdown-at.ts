@@ -1,5 +1,7 @@
-import type { ActiveFault, Nanoseconds, Slowdown } from '../../api/index.ts';
 import type { Span } from '../../formats/model/lane-picture.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ActiveFault } from '../../trace/model/state/state.ts';
 
 /**
  * Returns the slowdown at one time. The slowdown of a recurring fault does not apply between its occurrences, and

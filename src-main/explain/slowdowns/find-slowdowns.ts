@@ -1,6 +1,7 @@
 /** Finds the slowdowns among the periods of a run, and the faults with which each began and ended. */
-import { getFaultEffect, isIdleFault } from '../../api/index.ts';
-import type { FaultRow, Slowdown } from '../../api/index.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import { getFaultEffect, isIdleFault } from '../../trace/model/faults/effects.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
 import {

@@ -1,6 +1,8 @@
 /** Cuts a run into periods in which the faults, the leader and the setup stay the same, and loads their writes. */
-import type { FaultRow, TraceQueryFunction, WriteTimings } from '../../api/index.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
+import type { WriteTimings } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { findUncoveredIntervals, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { isActiveAt, type RunRows } from '../summary/find-incidents.ts';
 

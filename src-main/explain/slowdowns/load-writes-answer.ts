@@ -1,7 +1,11 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
-import { getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { Incident, OperationId, TraceQueryFunction, WriteFates } from '../../api/index.ts';
+import type { OperationId } from '../../consensus/replica.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { hasClientTimes } from '../../trace/model/coverage/coverage.ts';
+import type { WriteFates } from '../../trace/model/fates/write-fate.ts';
 import { isOverload } from '../../trace/model/load/backlog.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
 import { describeFewWrites, loadFewWrites } from '../fates/few-writes.ts';

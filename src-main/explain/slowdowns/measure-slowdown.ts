@@ -1,5 +1,5 @@
 /** Measures a slowdown whose periods are known: its length, its latencies and whose writes were slow. */
-import type { Slowdown } from '../../api/index.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
 import { isQueueMaterial } from '../../trace/model/load/latency.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { getMedianMs, listBlockedWrites, measureWrites, selectSlow, WRITES_MIN } from './compare-writes.ts';

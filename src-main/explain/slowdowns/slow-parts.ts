@@ -1,12 +1,9 @@
 /** Finds where the writes of the largest slowdowns waited, and which of their suspects fit that. */
-import { formatDuration, getFaultEffect } from '../../api/index.ts';
-import type {
-  DescribedSlowdown,
-  Slowdown,
-  PartTime,
-  TraceQueryFunction,
-  WritePart,
-} from '../../api/index.ts';
+import type { DescribedSlowdown, Slowdown } from '../../formats/model/slowdowns.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { PartTime, WritePart } from '../../trace/model/writes/write-path.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { DOMINANT_SHARE, explainIncrease, listIncreases, sumNs } from '../writes/dominant-part.ts';
 import { describeSlowdown, sortLargestFirst } from './describe-slowdowns.ts';

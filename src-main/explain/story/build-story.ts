@@ -1,14 +1,12 @@
 /** Turns the incidents and the slowdowns of a run into one row for each effect. */
-import { formatDuration, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type {
-  DescribedSlowdown,
-  Effect,
-  FaultRow,
-  Incident,
-  IncidentKind,
-  Story,
-  TraceInfo,
-} from '../../api/index.ts';
+import { selectClaims, type IncidentKind } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../formats/model/slowdowns.ts';
+import type { Effect, Story } from '../../formats/model/story.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { listSlowdownFaults, sortLargestFirst } from '../slowdowns/describe-slowdowns.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
 import { isOutage } from '../summary/describe-claims.ts';

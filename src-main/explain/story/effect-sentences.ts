@@ -1,7 +1,11 @@
 /** Says what happened in an effect, together with the injected faults that caused it. */
-import { countToleratedFailures, haltsNode, readQuorums, selectClaims } from '../../api/index.ts';
-import type { Cause, DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
+import { selectClaims, type Cause } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../formats/model/slowdowns.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
 import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import { countToleratedFailures, readQuorums } from '../../trace/model/quorums.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { findFaultyNode } from '../causes/blame-fault.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';

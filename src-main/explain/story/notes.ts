@@ -1,6 +1,9 @@
 /** Selects the notes that are part of a run's story, and places them among its effects. */
-import type { BookmarkRow, Effect, TraceInfo, TraceQueryFunction, UserNote } from '../../api/index.ts';
+import type { Effect, UserNote } from '../../formats/model/story.ts';
 import { getNoteText, REDACTED_NOTE_TITLE } from '../../trace/model/note-text.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { BookmarkRow } from '../../trace/model/queries/rows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { isImportNote } from '../summary/unknowns.ts';
 

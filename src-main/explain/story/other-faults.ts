@@ -1,6 +1,10 @@
 /** Names the faults that have no row, grouped by what is known about their effect. */
-import { formatDuration, selectClaims } from '../../api/index.ts';
-import type { FaultRow, Incident, OtherFaults, UnknownEffectReason } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { UnknownEffectReason } from '../../formats/model/slowdowns.ts';
+import type { OtherFaults } from '../../formats/model/story.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { formatFaultTitle } from '../wording/faults.ts';

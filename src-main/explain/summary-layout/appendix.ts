@@ -1,11 +1,12 @@
 /** Words the folded parts that follow the incidents. */
 import {
-  countOutcomes,
   describeSkippedFiles,
   formatFileTimeRange,
-  hasServerClocks,
-} from '../../api/index.ts';
-import type { ImportSummary, TraceInfo } from '../../api/index.ts';
+  type ImportSummary,
+} from '../../formats/model/import-summary.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
 
 /** Returns the heading of the checks of a run in which they found no violation. */

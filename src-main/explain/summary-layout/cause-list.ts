@@ -1,6 +1,7 @@
 /** Lays out the causes of an incident and their evidence. */
-import { selectClaims } from '../../api/index.ts';
-import type { Cause, CauseEvidence, EventId, Incident } from '../../api/index.ts';
+import { selectClaims, type Cause, type CauseEvidence } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { EventId } from '../../trace/model/events.ts';
 import { describeConnections } from '../causes/describe-connections.ts';
 
 const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {

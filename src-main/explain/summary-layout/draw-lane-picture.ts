@@ -1,6 +1,7 @@
 /** Draws the picture of a summary as SVG shapes, for the window and the HTML report. */
-import { getMeasuredEndNs } from '../../api/index.ts';
-import type { LaneSegment, TraceInfo } from '../../api/index.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { estimateTextWidth } from '../drawing/svg-image.ts';

@@ -1,6 +1,9 @@
 /** Lays out the table that has one row for each effect. */
-import { hasTimesOfDay } from '../../api/index.ts';
-import type { DescribedSlowdown, Effect, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
+import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../formats/model/slowdowns.ts';
+import type { Effect } from '../../formats/model/story.ts';
+import { hasTimesOfDay } from '../../trace/model/coverage/coverage.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { StoryRow } from '../story/notes.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { formatCause } from './cause-list.ts';

@@ -1,14 +1,11 @@
 /** Chooses the lanes on which a summary's picture draws an injected fault, and its label. */
-import {
-  getFaultName,
-  getQuorumSize,
-  haltsNode,
-  isInferredFault,
-  MAJORITY,
-  takesNodeDown,
-} from '../../api/index.ts';
-import type { FaultRow, LaneSegment, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import type { LaneMark, LanePicture } from '../../formats/model/lane-picture.ts';
+import { haltsNode, takesNodeDown } from '../../trace/model/faults/effects.ts';
+import { getFaultName, isInferredFault } from '../../trace/model/faults/inferred.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 import { formatFaultSize } from '../../trace/wording/fault-titles.ts';
 import { isWanDelay } from '../../trace/wording/faults/recorded-parameters.ts';
 import { isolatesNode } from '../wording/fault-phrases.ts';

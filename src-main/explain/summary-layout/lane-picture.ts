@@ -1,15 +1,14 @@
 /** Loads the data of a summary's picture, which has one lane per member. */
-import { getMeasuredEndNs, getWarningInterval, hasServerClocks } from '../../api/index.ts';
-import type {
-  FaultRow,
-  Incident,
-  IncidentSummary,
-  LaneSegment,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
+import { getWarningInterval } from '../../trace/model/server-warnings.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
 import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';

@@ -1,12 +1,10 @@
-import {
-  findLongestOutage,
-  getMeasuredEndNs,
-  hasServerClocks,
-  joinOutages,
-  selectClaims,
-} from '../../api/index.ts';
-import type { Incident, TraceInfo } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { Span } from '../../formats/model/lane-picture.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { findLongestOutage, joinOutages } from '../../trace/model/outages/join-outages.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 
 /**
  * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere

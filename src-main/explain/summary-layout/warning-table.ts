@@ -1,8 +1,9 @@
 /** Lays out "Other errors and warnings" for the terminal, the window and the reports. */
-import type { IncidentSummary, TraceInfo } from '../../api/index.ts';
-import { toUtcTimestamp } from '../../api/index.ts';
+import type { IncidentSummary } from '../../formats/model/incidents.ts';
 import type { WarningGroup } from '../../formats/model/warning-account.ts';
+import { toUtcTimestamp } from '../../text/utc-time.ts';
 import { sumCounts, OTHER_MESSAGES, type LineLoss } from '../../trace/model/logged-warnings.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { isError, isUnexplained } from '../summary/unexplained-warnings.ts';

@@ -1,6 +1,6 @@
 /** Lays out the answer to "What would have helped?" as text, for the command and the reports. */
-import type { WhatIfChange, WhatIfResult, WhatIfRow } from '../../api/index.ts';
 import { describeCorrections } from '../../experiments/model/result-changes.ts';
+import type { WhatIfChange, WhatIfResult, WhatIfRow } from '../../experiments/model/what-if.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 
 interface WhatIfLayout {

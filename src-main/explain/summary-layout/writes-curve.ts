@@ -1,7 +1,8 @@
 /** Loads and draws the curve above the lanes that shows a slowdown. */
-import { formatMilliseconds } from '../../api/index.ts';
-import type { Slowdown, TraceQueryFunction } from '../../api/index.ts';
 import type { WritesCurve } from '../../formats/model/lane-picture.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { buildOperationSeries } from '../charts/operation-series.ts';
 import { label, MONO, shape, type SvgShape } from '../drawing/svg-shapes.ts';
 import { computeAlignedTimeBuckets } from '../drawing/ticks.ts';

@@ -1,9 +1,11 @@
 /** Sorts the warnings of server logs into evidence of incidents, harmless messages, and all others. */
-import { hasServerClocks, toUtcTimestamp } from '../../api/index.ts';
-import type { Incident, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { WarningAccount, WarningGroup } from '../../formats/model/warning-account.ts';
+import { toUtcTimestamp } from '../../text/utc-time.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import { readLoggedWarnings, WARNING_BINS, sumCounts } from '../../trace/model/logged-warnings.ts';
 import type { LoggedMessage, LogLevel, WarningSpan } from '../../trace/model/logged-warnings.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
 import { loadRunEvents } from '../causes/run-events.ts';

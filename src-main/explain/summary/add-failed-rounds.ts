@@ -1,6 +1,9 @@
 /** Adds to an incident's row what held its election up: failed rounds, or the heartbeats of the old leader. */
-import { getVocabulary, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { Incident, TraceQueryFunction } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { listNotableParts } from '../elections/slowest-part.ts';
 import { capitalize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';

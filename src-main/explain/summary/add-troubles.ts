@@ -1,7 +1,8 @@
 /** Decides which trouble belongs to an incident that is already known, and which is an incident of its own. */
 
-import { countToleratedFailures, MAJORITY_QUORUMS } from '../../api/index.ts';
-import type { ClaimOf, IncidentClaim, IncidentKind, ServerWarningKind } from '../../api/index.ts';
+import type { ClaimOf, IncidentClaim, IncidentKind } from '../../formats/model/diagnosis.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
+import { countToleratedFailures, MAJORITY_QUORUMS } from '../../trace/model/quorums.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { INCONSISTENCY_KINDS } from '../causes/member-failures.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';

@@ -1,24 +1,20 @@
 /** Puts the causes of incidents into words: the "because" of the headline, and the "Why" of a row. */
+import type { NodeId } from '../../consensus/replica.ts';
 import {
-  countQuorum,
-  formatDuration,
-  formatQuorumCount,
-  haltsNode,
-  hasServerClocks,
-  isLeaderlessProtocol,
-  readQuorums,
   selectClaims,
-} from '../../api/index.ts';
-import type {
-  Cause,
-  CauseKind,
-  FaultRow,
-  Incident,
-  LostMajority,
-  NodeId,
-  ServerWarningKind,
-  TraceInfo,
-} from '../../api/index.ts';
+  type Cause,
+  type CauseKind,
+  type LostMajority,
+} from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import { countQuorum, formatQuorumCount, readQuorums } from '../../trace/model/quorums.ts';
 import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { describeInjection, listStruckTogether, mergeAlikeFaults } from '../wording/fault-phrases.ts';

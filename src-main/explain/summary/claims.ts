@@ -1,27 +1,22 @@
 /** Derives the claims about an incident from the trace. The sentences are printed from these claims alone. */
 import {
-  createLeaderLossQuery,
-  getFaultEffect,
-  getMeasuredEndNs,
-  getVocabulary,
-  hasServerClocks,
-  isInferredFault,
-  listElectionsOfPeriod,
   selectClaims,
-} from '../../api/index.ts';
-import type {
-  LeaderlessPeriodRow,
-  ClaimedIncident,
-  ClaimOf,
-  ElectionRow,
-  FaultRow,
-  FaultTiming,
-  IncidentClaim,
-  TraceEvent,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
+  type ClaimedIncident,
+  type ClaimOf,
+  type FaultTiming,
+  type IncidentClaim,
+} from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import { getLoggedOutage, isInferredFault } from '../../trace/model/faults/inferred.ts';
 import { getCrashError } from '../../trace/model/faults/recorded-fault.ts';
+import { getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { LeaderlessPeriodRow, ElectionRow, FaultRow } from '../../trace/model/queries/rows.ts';
+import { createLeaderLossQuery } from '../../trace/wording/describe-leader-loss.ts';
 import { findExit } from './find-exit.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFaultTitle } from '../wording/faults.ts';

@@ -1,8 +1,11 @@
 /** Describes the effect of an incident on the clients. */
-import { formatDuration, getMeasuredEndNs, getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { ClientImpact, LongestWait, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
-import { showsStalls } from '../../trace/model/coverage/coverage.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { showsStalls, hasClientTimes } from '../../trace/model/coverage/coverage.ts';
+import { sumDurationsNs, getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { ClientImpact, LongestWait, TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatLongestWait, isWaitLikeOutage } from '../wording/client-wait.ts';

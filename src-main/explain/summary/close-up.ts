@@ -1,6 +1,8 @@
 /** Chooses the time range that shows an incident. */
-import { hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { Incident, TraceInfo } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getAftermathEndNs } from './evidence.ts';
 

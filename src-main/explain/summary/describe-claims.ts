@@ -1,13 +1,12 @@
 /** Prints the sentences about one incident from its claims. */
-import {
-  formatDuration,
-  formatEntryTerm,
-  formatLeaderLoss,
-  getVocabulary,
-  hasServerClocks,
-  selectClaims,
-} from '../../api/index.ts';
-import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import { selectClaims, type ClaimOf, type IncidentClaim } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import { formatEntryTerm } from '../../trace/model/state/state.ts';
+import { formatLeaderLoss } from '../../trace/wording/describe-leader-loss.ts';
 import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';

@@ -1,15 +1,13 @@
 /** Selects the events that support the description of an incident. */
-import { hasServerClocks, readSourceLines, getWarningInterval } from '../../api/index.ts';
-import type {
-  EventDetail,
-  EventKind,
-  Incident,
-  IncidentEvidence,
-  NodeId,
-  TraceEvent,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Incident, IncidentEvidence } from '../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { EventDetail } from '../../trace/model/queries/rows.ts';
+import { getWarningInterval } from '../../trace/model/server-warnings.ts';
+import { readSourceLines } from '../../trace/model/source-lines.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 

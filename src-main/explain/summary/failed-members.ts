@@ -1,7 +1,9 @@
 /** Decides where the failure of a single member belongs in a summary, and puts it into words. */
-import { selectClaims } from '../../api/index.ts';
-import type { Cause, ClaimOf, FaultRow, Incident, IncidentClaim, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type Cause, type ClaimOf, type IncidentClaim } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { INCONSISTENCY_KINDS, MEMBER_FAILURES } from '../causes/member-failures.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';

@@ -1,16 +1,12 @@
 /** Describes in sentences how the faults of an incident began and ended. */
-import {
-  formatDuration,
-  formatEstimatedDuration,
-  haltsNode,
-  hasClientTimes,
-  hasServerClocks,
-  isInferredFault,
-  selectClaims,
-  type Rounding,
-} from '../../api/index.ts';
-import type { IncidentClaim, ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
+import { selectClaims, type IncidentClaim, type ClaimOf } from '../../formats/model/diagnosis.ts';
+import { formatDuration, formatEstimatedDuration, type Rounding } from '../../text/time-format.ts';
 import { conjugate } from '../../text/words.ts';
+import { hasClientTimes, hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';

@@ -1,7 +1,10 @@
 /** Finds the acknowledged writes that a run lost and, if the trace shows them, the faults that destroyed their entries. */
-import { takesNodeDown } from '../../api/index.ts';
-import type { FaultRow, Incident, RunVerdict, TraceQueryFunction } from '../../api/index.ts';
 import { countLostWrites, NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
+import type { RunVerdict } from '../../checks/model/run-verdict.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { takesNodeDown } from '../../trace/model/faults/effects.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { findExit } from './find-exit.ts';
 import type { FindingListItem } from '../findings/check-rows.ts';
 import { formatLostWrites } from '../findings/describe-harm.ts';

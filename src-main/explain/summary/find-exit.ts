@@ -1,5 +1,7 @@
 /** Finds when a fault took its node down. */
-import type { FaultRow, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 
 /** Returns the end of the node's process during the fault. A graceful shutdown at the end of the run does not count. */

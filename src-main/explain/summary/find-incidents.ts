@@ -1,16 +1,11 @@
 /** Groups the outages and faults of a run into incidents. */
-import { blocksLink, haltsNode, hasServerClocks } from '../../api/index.ts';
-import type {
-  OutageRow,
-  Coverage,
-  FaultRow,
-  IncidentClaim,
-  IncidentKind,
-  LeaderlessPeriodRow,
-  Nanoseconds,
-} from '../../api/index.ts';
+import type { IncidentClaim, IncidentKind } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { blocksLink, haltsNode } from '../../trace/model/faults/effects.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { OutageRow, FaultRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import type { DiagnosedRun } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';

@@ -1,6 +1,9 @@
 /** Names an incident in a few words. */
-import { EXIT_VERBS, formatDuration, selectClaims } from '../../api/index.ts';
-import type { NodeId, ClaimOf, Incident, IncidentClaim } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims, type ClaimOf, type IncidentClaim } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { EXIT_VERBS } from '../../trace/wording/describe-leader-loss.ts';
 import { describeServerWarning } from '../../trace/wording/describe-server-warning.ts';
 import { formatList, capitalize } from '../wording/format.ts';
 import { capitalizeClause } from '../wording/fault-phrases.ts';

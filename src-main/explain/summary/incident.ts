@@ -1,26 +1,17 @@
 /** Builds one incident: its claims and causes, their sentences, and the effect on clients. */
-import {
-  roundToStep,
-  type Rounding,
-  hasClientTimes,
-  hasServerClocks,
-  isInferredFault,
-  selectClaims,
-  toUtcTimestamp,
-} from '../../api/index.ts';
-import type {
-  ClaimedIncident,
-  Incident,
-  Recovered,
-  Slowdown,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import { selectClaims, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
+import type { Incident, Recovered } from '../../formats/model/incidents.ts';
+import type { Slowdown } from '../../formats/model/slowdowns.ts';
+import { roundToStep, type Rounding } from '../../text/time-format.ts';
+import { toUtcTimestamp } from '../../text/utc-time.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { findCauses } from '../causes/find-causes.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
-import { showsStalls } from '../../trace/model/coverage/coverage.ts';
+import { showsStalls, hasClientTimes, hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';

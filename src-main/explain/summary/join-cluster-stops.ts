@@ -1,5 +1,8 @@
 /** Joins the transfers, shutdowns and lost leaders of a stop of the whole cluster into one incident. */
-import { getQuorumSize, hasServerClocks, MAJORITY, type ClaimOf, type FaultRow } from '../../api/index.ts';
+import type { ClaimOf } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isActiveAt, type IncidentRows, type RunRows } from './find-incidents.ts';
 

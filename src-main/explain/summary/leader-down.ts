@@ -1,6 +1,8 @@
 /** Decides whether a fault took the leader down, for an incident's claims, its row and the effects of its faults. */
-import { haltsNode, selectClaims } from '../../api/index.ts';
-import type { FaultRow, Incident, LeaderlessPeriodRow } from '../../api/index.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
+import type { FaultRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 
 export function haltsLeader(fault: FaultRow, leader: LeaderlessPeriodRow['leader']): boolean {

@@ -1,13 +1,9 @@
 /** Finds the times before the first leader and after the last one in which the cluster may have had none. */
-import {
-  getQuorumSize,
-  hasServerClocks,
-  isProtocolTrace,
-  listVoters,
-  readQuorums,
-  type ClaimOf,
-} from '../../api/index.ts';
+import { listVoters } from '../../consensus/members.ts';
+import type { ClaimOf } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks, isProtocolTrace } from '../../trace/model/coverage/coverage.ts';
 import { getPeriodEndedBy } from '../../trace/model/elections/leaderless-periods.ts';
+import { getQuorumSize, readQuorums } from '../../trace/model/quorums.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isLastLeaderLost, type RunRows } from './find-incidents.ts';
 import type { LoadedTroubles, Trouble } from './load-troubles.ts';

@@ -1,13 +1,11 @@
 /** Lists, adds up and formats the time without a leader or without commits. */
-import {
-  formatDuration,
-  getMeasuredEndNs,
-  getMeasureCertainty,
-  joinOutages,
-  selectClaims,
-} from '../../api/index.ts';
-import type { IncidentClaim, MeasureCertainty, Outage, OutageRow, TraceInfo } from '../../api/index.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { selectClaims, type IncidentClaim } from '../../formats/model/diagnosis.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { getMeasureCertainty, type MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
+import { joinOutages, type Outage } from '../../trace/model/outages/join-outages.ts';
+import { sumDurationsNs, getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { OutageRow } from '../../trace/model/queries/rows.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from './find-incidents.ts';

@@ -1,7 +1,11 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
-import { findLongestOutage, hasServerClocks } from '../../api/index.ts';
-import type { DescribedSlowdown, Incident, IncidentKind, TraceQueryFunction } from '../../api/index.ts';
+import type { IncidentKind } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../formats/model/slowdowns.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { findLongestOutage } from '../../trace/model/outages/join-outages.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { listFailovers } from '../elections/failovers.ts';
 import { markTransfers } from '../elections/mark-transfers.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';

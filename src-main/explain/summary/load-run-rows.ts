@@ -1,6 +1,8 @@
 /** Loads the rows from which Summary, Latency, Compare and reports describe the outages of a run. */
-import { getFaultEffect, toShownInfo, type TraceQueryFunction } from '../../api/index.ts';
+import { toShownInfo } from '../../trace/model/coverage/shown-info.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
 import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { reviseLastPeriod } from './claims.ts';
 import type { RunRows } from './find-incidents.ts';
 import { loadMemberLogs } from './log-coverage.ts';

@@ -1,37 +1,28 @@
 /** Loads the summary of a run. The Summary view and every report show it, so that they agree. */
+import { toRunVerdict, type RunVerdict } from '../../checks/model/run-verdict.ts';
+import type { TraceCheckResult } from '../../checks/model/verdict.ts';
+import { isLoggingSystemUnknown } from '../../formats/model/import-summary.ts';
+import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { formatUtcTimestamp } from '../../text/utc-time.ts';
+import { getMeasureCertainty } from '../../trace/model/coverage/certainty.ts';
 import {
-  computeGroupOutages,
-  countOutcomes,
-  toRunVerdict,
-  formatDuration,
-  getMeasuredEndNs,
-  formatUtcTimestamp,
-  getMeasureCertainty,
-  formatSystem,
-  getNamedSystem,
-  getProtocolName,
   hasClientTimes,
   hasServerClocks,
-  isLoggingSystemUnknown,
   isClientHistory,
   isOpaqueCluster,
-  isUserProgram,
-  listChangedRuleNotes,
-  pickChangedRules,
-} from '../../api/index.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+} from '../../trace/model/coverage/coverage.ts';
+import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
+import { formatSystem, getNamedSystem, isUserProgram } from '../../trace/model/coverage/run-system.ts';
+import { computeGroupOutages } from '../../trace/model/group-outages.ts';
+import { sumDurationsNs, getMeasuredEndNs } from '../../trace/model/outages/outage-tracker.ts';
+import { getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
+import type { LongestWait, TraceClientMeasures, TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { pickChangedRules } from '../../trace/model/run-rules.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 import { countRecordedViolations, formatViolationCount } from '../findings/describe-findings.ts';
-import type {
-  Incident,
-  IncidentSummary,
-  LongestWait,
-  RunVerdict,
-  TraceClientMeasures,
-  TraceCheckResult,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
 import { describeMeasures } from '../wording/describe-measures.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';

@@ -1,13 +1,11 @@
 /** Finds the trouble that needs no lost leader and no fault: runs of warnings, and of failed elections. */
-import { getVocabulary, hasServerClocks } from '../../api/index.ts';
-import type {
-  ClaimOf,
-  EventId,
-  NodeId,
-  ServerWarning,
-  ServerWarningKind,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { ClaimOf } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { EventId, ServerWarningKind } from '../../trace/model/events.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ServerWarning } from '../../trace/model/server-warnings.ts';
 import { getSnapshotReceiver } from '../causes/log-evidence.ts';
 import { MEMBER_FAILURES } from '../causes/member-failures.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';

@@ -1,7 +1,9 @@
 /** Describes which product and which members the server logs of a run cover. */
-import { hasServerClocks, readImportSummary, readLoggingSystems } from '../../api/index.ts';
-import type { ServerWarningKind, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
-import type { MemberLog } from '../../trace/model/events.ts';
+import { readImportSummary, readLoggingSystems } from '../../formats/model/import-summary.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import type { MemberLog, ServerWarningKind } from '../../trace/model/events.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
 const NAMED_MAX = 4;

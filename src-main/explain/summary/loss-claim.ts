@@ -1,24 +1,14 @@
 /** Derives the claim about how a leader was lost. */
-import {
-  createLeaderLossQuery,
-  hasServerClocks,
-  isInferredFault,
-  listElectionsOfPeriod,
-} from '../../api/index.ts';
-import type {
-  ClaimCertainty,
-  ClaimOf,
-  ElectionRow,
-  FaultRow,
-  IncidentClaim,
-  LeaderlessPeriodRow,
-  TraceEvent,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { ClaimCertainty, ClaimOf, IncidentClaim } from '../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import { COMMIT_ABILITY_EVENT_KINDS } from '../../trace/model/elections/commit-ability.ts';
+import { listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
 import { findLeaderLoss } from '../../trace/model/elections/leader-loss.ts';
-import { formatEventId } from '../../trace/model/events.ts';
-import type { LoggedOutage } from '../../trace/model/faults/inferred.ts';
+import { formatEventId, type TraceEvent } from '../../trace/model/events.ts';
+import { isInferredFault, type LoggedOutage } from '../../trace/model/faults/inferred.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
+import { createLeaderLossQuery } from '../../trace/wording/describe-leader-loss.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isInferredStall } from './fault-sentences.ts';
 import type { RunRows } from './find-incidents.ts';

@@ -1,14 +1,13 @@
 /** Prints the sentence of an incident's row, for the whole incident or as it applies at one time. */
-import {
-  findLongestOutage,
-  formatDuration,
-  getVocabulary,
-  hasServerClocks,
-  takesNodeDown,
-  selectClaims,
-} from '../../api/index.ts';
+import { selectClaims, type ClaimOf, type IncidentClaim } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import { spellCount } from '../../text/words.ts';
-import type { ClaimOf, Incident, IncidentClaim, Outage, TraceInfo } from '../../api/index.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { takesNodeDown } from '../../trace/model/faults/effects.ts';
+import { findLongestOutage, type Outage } from '../../trace/model/outages/join-outages.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { capitalize, formatList, pluralize, quoteError } from '../wording/format.ts';

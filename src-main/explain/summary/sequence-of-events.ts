@@ -1,5 +1,6 @@
 /** Puts the sentences about the events of an incident in time order. */
-import type { Incident, Nanoseconds } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 
 export interface TimedSentence {
   /** When the event happened. Infinity for a sentence about the end of the run. */

@@ -1,7 +1,8 @@
 /** Words the warnings that no incident explains, so that neither the headline nor the outcome is an all-clear. */
-import type { Incident, TraceInfo } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import type { WarningAccount, WarningGroup } from '../../formats/model/warning-account.ts';
 import { OTHER_MESSAGES, sumCounts } from '../../trace/model/logged-warnings.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { formatList, pluralize } from '../wording/format.ts';

@@ -1,13 +1,15 @@
 /** Lists what a trace cannot tell about its run, and why. */
+import type { RunVerdict } from '../../checks/model/run-verdict.ts';
+import { readImportSummary } from '../../formats/model/import-summary.ts';
 import {
   describeMissingCoverage,
-  getNamedSystem,
   hasServerClocks,
-  isInferredFault,
   OUTDATED_ELECTIONS_NOTE,
-  readImportSummary,
-} from '../../api/index.ts';
-import type { FaultRow, RunVerdict, TraceInfo } from '../../api/index.ts';
+} from '../../trace/model/coverage/coverage.ts';
+import { getNamedSystem } from '../../trace/model/coverage/run-system.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 import { describeUnobservedState } from '../wording/systems.ts';
 import { getRuleName } from '../wording/verdicts.ts';

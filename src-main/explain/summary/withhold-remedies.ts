@@ -1,5 +1,8 @@
 /** Removes the remedies for repaired failures, and those that are unsafe given the rest of the run. */
-import type { Cause, Incident, NodeId, RemedyId, TraceQueryFunction } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Cause, RemedyId } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { loadInPages, loadRunEvents } from '../causes/run-events.ts';
 import { isRepaired } from '../remedies/is-repaired.ts';
 import { listRemedies } from '../remedies/list-remedies.ts';

@@ -1,5 +1,7 @@
 /** Lays out messages as arrows from their send time to their end, and hit-tests them. */
-import { getMessageTypeInfo, type MessageSymbol, type MessageRow } from '../../api/index.ts';
+import type { MessageSymbol } from '../../trace/model/protocols/message-type-info.ts';
+import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
+import type { MessageRow } from '../../trace/model/queries/rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { TimelineLayout } from './layout.ts';
 

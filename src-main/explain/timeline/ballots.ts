@@ -3,7 +3,8 @@
  * apart are merged into blocks, and if there are thousands, only their counts are loaded. This keeps the
  * number of shapes lower than the plot's width in pixels.
  */
-import type { BallotOutcomeBucket, BallotRow, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { BallotOutcomeBucket, BallotRow } from '../../trace/model/protocols/ballots.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
 

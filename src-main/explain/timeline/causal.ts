@@ -4,7 +4,10 @@
  * The receipt of a message is also placed to the right of its send event. Events in the same column are
  * concurrent.
  */
-import type { LaneSegment, MessageId, MessageRow, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { MessageId } from '../../trace/model/events.ts';
+import type { MessageRow } from '../../trace/model/queries/rows.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { PiecewiseLinear } from './piecewise-linear.ts';

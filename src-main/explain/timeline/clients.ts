@@ -1,6 +1,7 @@
 /** Lays out the Timeline's clients row: the bars of acknowledged operations, and single operations. */
-import type { OperationBucket, OperationRow } from '../../api/index.ts';
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
+import type { OperationRow } from '../../trace/model/queries/rows.ts';
+import type { OperationBucket } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { assignSpansToRows } from '../drawing/spans.ts';
 import type { TimelineLayout } from './layout.ts';

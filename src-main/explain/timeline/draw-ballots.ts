@@ -2,8 +2,9 @@
  * Draws basic Paxos ballots. Colour shows the proposer, shape shows the outcome, and a line shows which
  * ballot preempted which. The exported functions return the number of shapes they drew.
  */
-import type { BallotRow, ProtocolVocabulary } from '../../api/index.ts';
-import { formatMilliseconds } from '../../api/index.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import type { BallotRow } from '../../trace/model/protocols/ballots.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { measureTextWidth } from '../drawing/text-width.ts';
 import { formatCount } from '../wording/format.ts';

@@ -2,7 +2,8 @@
  * Draws the Timeline's row for clients. It shows the number of acknowledged operations or, when zoomed in,
  * each operation from call to reply.
  */
-import type { OperationBucket, OperationRow } from '../../api/index.ts';
+import type { OperationRow } from '../../trace/model/queries/rows.ts';
+import type { OperationBucket } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { measureTextWidth } from '../drawing/text-width.ts';

@@ -2,7 +2,7 @@
  * Draws the elections row: how long each failover took, and where a leader regained its quorum without an
  * election.
  */
-import type { ElectionRow } from '../../api/index.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { getElectionEndNs, formatElectionTitle, formatQuorumLossTitle } from '../drawing/spans.ts';

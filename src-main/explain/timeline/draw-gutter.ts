@@ -1,6 +1,6 @@
 /** Draws the gutter, the left column that labels each row. */
-import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { NodeState, ProtocolVocabulary } from '../../api/index.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { NodeState } from '../../trace/model/state/state.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { RUN_TIME_SCALE } from '../drawing/ruler.ts';
 import { getRoleOrStatusLabel } from '../wording/nodes.ts';

@@ -2,7 +2,7 @@
  * Draws the thin band below each node's role bar that shows log activity, and the line on top of a leader's
  * bar that shows its lease.
  */
-import type { LeasePeriod } from '../../api/index.ts';
+import type { LeasePeriod } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { GREY, parseColour } from '../drawing/colour.ts';
 import type { Palette } from '../drawing/palette.ts';

@@ -1,4 +1,5 @@
-import { formatDuration, type MachineSleep } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { MachineSleep } from '../../trace/model/queries/queries.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { LABEL_INSET_PX } from './draw-spans.ts';

@@ -2,7 +2,12 @@
  * Draws faults and rule violations above the nodes' rows of the Timeline. The exported drawing functions
  * return the number of shapes they drew.
  */
-import type { ElectionRow, EventDetail, FindingRow, LeaderlessPeriodRow } from '../../api/index.ts';
+import type {
+  ElectionRow,
+  EventDetail,
+  FindingRow,
+  LeaderlessPeriodRow,
+} from '../../trace/model/queries/rows.ts';
 import { singleOut } from '../causes/suspect.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';

@@ -1,12 +1,7 @@
 /** Hit testing: finds the Timeline item under the pointer. */
-import type {
-  BallotRow,
-  EventDetail,
-  FindingRow,
-  LaneSegment,
-  MessageRow,
-  OperationRow,
-} from '../../api/index.ts';
+import type { BallotRow } from '../../trace/model/protocols/ballots.ts';
+import type { EventDetail, FindingRow, MessageRow, OperationRow } from '../../trace/model/queries/rows.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
 import type { MessageArrow } from './arrows.ts';
 import { findArrowAtPosition } from './arrows.ts';

@@ -2,7 +2,7 @@
  * Lays out and draws the lane markers for membership changes, snapshots, leadership transfers and lost
  * leases, and for the standard error and the mistakes of a user's program.
  */
-import type { TimelineMarker, TimelineMarkerKind } from '../../api/index.ts';
+import type { TimelineMarker, TimelineMarkerKind } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';

@@ -1,5 +1,6 @@
 /** The vertical layout of the Timeline, in pixels from the top of the canvas. */
-import type { Coverage, NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 
 /** The width of the left column that holds the row labels. */
 export const ROW_LABEL_WIDTH_PX = 124;

@@ -1,6 +1,9 @@
 /** Loads the times in which clients waited without an answer, for the Timeline's clients row. */
-import { getLeaderlessTimeMs } from '../../api/index.ts';
-import type { ElectionRow, LongestWait, OperationBucket, TraceQueryFunction } from '../../api/index.ts';
+import { getLeaderlessTimeMs } from '../../trace/model/elections/leaderless-periods.ts';
+import type { LongestWait } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { ElectionRow } from '../../trace/model/queries/rows.ts';
+import type { OperationBucket } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
 import { formatWait, isWaitLikeOutage } from '../wording/client-wait.ts';

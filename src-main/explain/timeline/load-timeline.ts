@@ -1,27 +1,27 @@
 /** Loads everything that is needed to draw one view of the Timeline. */
+import type { NodeId } from '../../consensus/replica.ts';
+import type { BallotOutcomeBucket, BallotRow } from '../../trace/model/protocols/ballots.ts';
+import { columnsToRows } from '../../trace/model/queries/columns.ts';
+import type { MachineSleep, QueryResult } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { TimelineFilter } from '../../trace/model/queries/query-schemas.ts';
 import type {
-  BallotOutcomeBucket,
-  BallotRow,
   ElectionRow,
   EventDetail,
   FaultRow,
   FindingRow,
+  LeaderlessPeriodRow,
+  MessageRow,
+  OperationRow,
+} from '../../trace/model/queries/rows.ts';
+import type {
   TimelineMarker,
   LaneSegment,
-  LeaderlessPeriodRow,
   LeasePeriod,
-  MachineSleep,
   MessageClass,
-  MessageRow,
-  NodeId,
   OperationBucket,
-  OperationRow,
-  QueryResult,
   SlowSync,
-  TimelineFilter,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import { columnsToRows } from '../../api/index.ts';
+} from '../../trace/model/queries/timeline-rows.ts';
 import { endedWithoutElection } from '../drawing/spans.ts';
 import { computeAlignedTimeBuckets } from '../drawing/ticks.ts';
 import type { Viewport } from '../drawing/viewport.ts';

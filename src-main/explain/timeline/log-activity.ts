@@ -2,7 +2,8 @@
  * The data for the log activity band below each node's bar: when its log grew and when its commit index
  * advanced.
  */
-import type { LogIndex, NodeId, QueryResult } from '../../api/index.ts';
+import type { LogIndex, NodeId } from '../../consensus/replica.ts';
+import type { QueryResult } from '../../trace/model/queries/queries.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { getViewportDurationNs } from '../drawing/viewport.ts';
 import type { Viewport } from '../drawing/viewport.ts';

@@ -2,7 +2,9 @@
  * Shows messages as a heat map when there are too many to draw as arrows. The heat map fills the gaps between
  * the nodes' rows. Its opacity reflects how many messages crossed each gap at that time.
  */
-import type { MessageClass, NodeId, QueryResult } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { QueryResult } from '../../trace/model/queries/queries.ts';
+import type { MessageClass } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { GREY, parseColour } from '../drawing/colour.ts';
 import type { Palette } from '../drawing/palette.ts';

@@ -2,7 +2,7 @@
  * Lays out and paints the Timeline from plain data, without using any store. It serves the Timeline view,
  * report images and both sides of a comparison.
  */
-import type { LaneSegment } from '../../api/index.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { createTimeAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';

@@ -2,8 +2,9 @@
  * Lays out and labels the bars in the nodes' rows of the Timeline. Colour shows the term, and shape shows the
  * role and status.
  */
-import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { LaneSegment, ProtocolVocabulary, Role } from '../../api/index.ts';
+import type { Role } from '../../consensus/replica.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { LaneSegment } from '../../trace/model/queries/timeline-rows.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { getRoleOrStatusLabel } from '../wording/nodes.ts';
 import type { NodeLaneLayout, TimelineLayout } from './layout.ts';

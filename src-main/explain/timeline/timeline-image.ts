@@ -1,5 +1,8 @@
 /** Draws a time range of the Timeline as an SVG image, in the window or outside it. */
-import type { Incident, SlowSync, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import type { SlowSync } from '../../trace/model/queries/timeline-rows.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { formatRunTime, formatTimeAtZoom, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { drawSvgImage } from '../drawing/svg-image.ts';

@@ -1,6 +1,8 @@
 /** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. */
-import type { BallotRow, NodeBallot, NodeState, ProtocolVocabulary } from '../../api/index.ts';
-import { formatDuration, formatMilliseconds } from '../../api/index.ts';
+import { formatDuration, formatMilliseconds } from '../../text/time-format.ts';
+import type { BallotRow } from '../../trace/model/protocols/ballots.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { NodeBallot, NodeState } from '../../trace/model/state/state.ts';
 import { pluralize } from './format.ts';
 
 /** Returns a short label for a ballot's outcome or progress: `preempted by 2.n1`, `put lamp on is chosen`. */

@@ -1,5 +1,5 @@
 /** Says how to reach a real system with its own command-line client. */
-import type { NodeId } from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 
 /** The commands need no quotes or variables, so they work in every shell. */
 const COMMANDS: ReadonlyMap<string, (urls: readonly string[]) => string> = new Map([

@@ -1,5 +1,5 @@
 /** Formats the time that clients waited, and decides when a first screen shows it beside the length of an outage. */
-import { formatDuration } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { ClientWait } from '../../trace/model/load/client-waits.ts';
 

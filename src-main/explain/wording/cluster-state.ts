@@ -1,18 +1,18 @@
 /** Describes the state of a whole cluster at one time. */
+import { hasServerClocks, isOpaqueCluster } from '../../trace/model/coverage/coverage.ts';
+import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import {
   countQuorum,
-  findRunningLeader,
   formatQuorumCount,
   formsQuorum,
-  getClusterVoters,
-  getVocabulary,
-  hasServerClocks,
-  isOpaqueCluster,
-  isUserProgram,
   listVoterSets,
   readQuorums,
-} from '../../api/index.ts';
-import type { ActiveFault, NodeState, QuorumRule, TraceInfo } from '../../api/index.ts';
+  type QuorumRule,
+} from '../../trace/model/quorums.ts';
+import { getClusterVoters } from '../../trace/model/state/members.ts';
+import { findRunningLeader, type ActiveFault, type NodeState } from '../../trace/model/state/state.ts';
 import { pluralize } from './format.ts';
 
 /** Formats the size of a quorum: `3`, or `2 and 2` for a joint configuration. */

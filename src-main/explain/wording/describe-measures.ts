@@ -1,6 +1,6 @@
 /** Puts what the clients experienced in the measured time into words. */
-import { formatDuration } from '../../api/index.ts';
 import { formatMeasurement } from '../../text/amounts.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import {
   toMeasuredTime,
   type OperationMeasures,

@@ -2,19 +2,18 @@
  * Formats the durations of an election. Every view uses these functions, so that they all show the same
  * numbers.
  */
+import { formatDuration, formatMilliseconds } from '../../text/time-format.ts';
 import {
   getMeasureCertainty,
-  formatDuration,
-  FULL_COVERAGE,
-  formatMilliseconds,
   getRounding,
-  getLeaderlessTimeMs,
   formatMeasure,
   formatWithCertainty,
-  RAFT_VOCABULARY,
-  formatEntryTerm,
-} from '../../api/index.ts';
-import type { Coverage, ElectionRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
+} from '../../trace/model/coverage/certainty.ts';
+import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { getLeaderlessTimeMs } from '../../trace/model/elections/leaderless-periods.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
+import { formatEntryTerm } from '../../trace/model/state/state.ts';
 import { pluralize } from './format.ts';
 
 /** Formats a leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. A lower bound is never rounded up. */

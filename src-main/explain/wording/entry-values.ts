@@ -1,5 +1,5 @@
 /** The values that log entries show, on the nodes and in the log grid. */
-import { measureColumns } from '../../api/index.ts';
+import { measureColumns } from '../../text/measure-columns.ts';
 
 /** A longer value is cut. */
 export const VALUE_COLUMNS_MAX = 18;

@@ -1,14 +1,11 @@
 /** Lists an event's fields as names and values for the inspector. */
-import {
-  describeMembers,
-  formatDuration,
-  formatEventTimestamp,
-  formatMilliseconds,
-  stripWorkloadValuePadding,
-  RAFT_VOCABULARY,
-  formatFieldValue,
-} from '../../api/index.ts';
-import type { EventDetail, ProtocolVocabulary, TraceEvent, EventSourceKind } from '../../api/index.ts';
+import { formatDuration, formatEventTimestamp, formatMilliseconds } from '../../text/time-format.ts';
+import { stripWorkloadValuePadding } from '../../text/words.ts';
+import type { TraceEvent, EventSourceKind } from '../../trace/model/events.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { EventDetail } from '../../trace/model/queries/rows.ts';
+import { describeMembers } from '../../trace/model/state/members.ts';
+import { formatFieldValue } from '../../trace/wording/format-field-value.ts';
 import type { LabelledValue } from './message-fields.ts';
 
 const HEAD = new Set([

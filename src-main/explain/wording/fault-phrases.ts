@@ -1,14 +1,12 @@
 /** Says in plain words what injected faults did. `trace/wording/faults` has the clause for each type. */
-import {
-  findFaultCatalogueEntry,
-  getFaultEffect,
-  isInferredFault,
-  type FaultRow,
-  type NodeId,
-} from '../../api/index.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import { spellNumber } from '../../text/words.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
 import { formatIsolation, listLinksBetween } from '../../trace/model/faults/links.ts';
+import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { findFaultCatalogueEntry } from '../../trace/wording/faults/catalogue.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFaultNoun, getFaultWords } from '../../trace/wording/fault-nouns.ts';
 import { describeFaultEffect, formatFaultSize } from '../../trace/wording/fault-titles.ts';

@@ -1,5 +1,9 @@
-import { isInferredFault, listAllLinks, haltsNode, isMessageHoldingFault } from '../../api/index.ts';
-import type { ActiveFault, Nanoseconds, NodeState, SentCommand } from '../../api/index.ts';
+import type { SentCommand } from '../../trace/model/commands/commands.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { haltsNode, isMessageHoldingFault } from '../../trace/model/faults/effects.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import { listAllLinks } from '../../trace/model/faults/links.ts';
+import type { ActiveFault, NodeState } from '../../trace/model/state/state.ts';
 import { describeFaultEffect, formatFaultTitle } from '../../trace/wording/fault-titles.ts';
 
 // The window may import `explain`, but not `trace`.

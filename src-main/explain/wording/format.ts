@@ -2,16 +2,11 @@
  * Formats numbers for the UI, with their units. Numbers of similar magnitude get the same number of digits,
  * so that text does not jump as values change.
  */
-import { replaceUnprintable, getErrorMessage } from '../../api/index.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 
-export {
-  capitalize,
-  uncapitalize,
-  formatList,
-  formatMeasurement,
-  formatSize as bytes,
-  pluralize,
-} from '../../api/index.ts';
+export { capitalize, uncapitalize, formatList, pluralize } from '../../text/words.ts';
+export { formatMeasurement, formatSize as bytes } from '../../text/amounts.ts';
 
 const plain = new Intl.NumberFormat('en');
 

@@ -2,7 +2,7 @@
  * Describes the messages with which a real system forwards client requests between its nodes. The lab's own
  * nodes have no equivalent, so these messages keep the names that their system gives them.
  */
-import type { MessageDetail } from '../../api/index.ts';
+import type { MessageDetail } from '../../trace/model/queries/rows.ts';
 
 interface ForwardedMessageWording {
   readonly text: string;

@@ -2,8 +2,9 @@
  * Says what a held message carries. Only the receiver can decide what to do with it, so no text predicts that. The
  * sender may have changed since it sent the message, so a text about the sender is in the past tense.
  */
-import { getVocabulary } from '../../api/index.ts';
-import type { MessageDetail, ProtocolVocabulary } from '../../api/index.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { MessageDetail } from '../../trace/model/queries/rows.ts';
 import { formatCount } from './format.ts';
 import { describeForwardedMessage } from './forwarded-messages.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';

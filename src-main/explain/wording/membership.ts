@@ -1,10 +1,7 @@
-import type {
-  ActiveConfiguration,
-  MembershipStatus,
-  NodeState,
-  ProtocolVocabulary,
-} from '../../api/index.ts';
-import { getMembershipStatus, isMember, RAFT_VOCABULARY } from '../../api/index.ts';
+import { isMember } from '../../consensus/members.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getMembershipStatus, type MembershipStatus } from '../../trace/model/state/members.ts';
+import type { ActiveConfiguration, NodeState } from '../../trace/model/state/state.ts';
 import { formatCount } from './format.ts';
 
 const STANDINGS: Record<MembershipStatus, string | null> = {

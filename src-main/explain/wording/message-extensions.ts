@@ -2,8 +2,9 @@
  * Describes the Raft messages that are not in Figure 2 of the paper: PreVote, TimeoutNow, InstallSnapshot,
  * ReadIndex and their replies.
  */
-import { describeMembers } from '../../api/index.ts';
-import type { Configuration, EventDetail, MessageDetail } from '../../api/index.ts';
+import type { Configuration } from '../../consensus/replica.ts';
+import type { EventDetail, MessageDetail } from '../../trace/model/queries/rows.ts';
+import { describeMembers } from '../../trace/model/state/members.ts';
 import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';

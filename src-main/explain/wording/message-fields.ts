@@ -1,6 +1,5 @@
 /** Reads fields from a message body, which comes from a trace and is untrusted. */
-import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { ProtocolVocabulary } from '../../api/index.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 
 export type MessageBodyFields = { readonly [field: string]: unknown };
 

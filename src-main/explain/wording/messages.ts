@@ -2,8 +2,9 @@
  * Explains a message and its reply, citing the relevant section of the paper. The messages in Figure 2 of the
  * Raft paper are handled here.
  */
-import { hasBallots, getProtocolName, formatFieldValue, getVocabulary } from '../../api/index.ts';
-import type { EventDetail, MessageDetail } from '../../api/index.ts';
+import { hasBallots, getProtocolName, getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { EventDetail, MessageDetail } from '../../trace/model/queries/rows.ts';
+import { formatFieldValue } from '../../trace/wording/format-field-value.ts';
 import {
   explainRaftExtensionMessage,
   listRaftExtensionMessageFields,

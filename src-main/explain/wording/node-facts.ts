@@ -1,13 +1,7 @@
-import {
-  getAppliedIndex,
-  formatDuration,
-  FULL_COVERAGE,
-  formatMilliseconds,
-  RAFT_VOCABULARY,
-  getLogIndexIfRecorded,
-  isOpaqueCluster,
-} from '../../api/index.ts';
-import type { Coverage, NodeState, ProtocolVocabulary } from '../../api/index.ts';
+import { formatDuration, formatMilliseconds } from '../../text/time-format.ts';
+import { FULL_COVERAGE, isOpaqueCluster, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getAppliedIndex, getLogIndexIfRecorded, type NodeState } from '../../trace/model/state/state.ts';
 import { describeBallotStage } from './ballots.ts';
 import { formatCount } from './format.ts';
 

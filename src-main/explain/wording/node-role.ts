@@ -1,6 +1,6 @@
 /** Explains what a node is doing. */
-import { isNodeDown } from '../../api/index.ts';
-import type { NodeState, ProtocolVocabulary } from '../../api/index.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
 
 /** Returns a sentence about the node's part in the protocol, or null if it has not taken one yet. */
 export function explainNodeRole(

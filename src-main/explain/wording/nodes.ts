@@ -1,5 +1,8 @@
-import { formatDuration, RAFT_VOCABULARY, formatWholePercent, isNodeDown } from '../../api/index.ts';
-import type { ElectionTimerReading, NodeState, ProtocolVocabulary } from '../../api/index.ts';
+import { formatWholePercent } from '../../text/amounts.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { RAFT_VOCABULARY, type ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { ElectionTimerReading } from '../../trace/model/state/election-timer.ts';
+import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
 import { describeNodeBallot } from './ballots.ts';
 import { formatCount, pluralize } from './format.ts';
 

@@ -1,5 +1,6 @@
 /** Says how many client operations succeeded. A compare-and-set that found another value was answered, so it is named. */
-import type { TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatCount, pluralize } from './format.ts';
 
 export interface CasMismatches {

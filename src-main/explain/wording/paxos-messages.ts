@@ -1,6 +1,7 @@
 /** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. */
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import type { EventDetail, MessageDetail } from '../../trace/model/queries/rows.ts';
 import { isRejectionByPeer } from '../../trace/model/rejections.ts';
-import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../api/index.ts';
 import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';

@@ -1,5 +1,6 @@
 /** Prepares the text that a user's program wrote for display. The text is untrusted. */
-import { parseVerbatimJson, replaceUnprintable } from '../../api/index.ts';
+import { parseVerbatimJson } from '../../text/exact-json.ts';
+import { replaceUnprintable } from '../../text/replace-unprintable.ts';
 import { readStringField } from './message-fields.ts';
 
 export const APPROXIMATE_ORDER =

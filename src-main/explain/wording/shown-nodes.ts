@@ -1,7 +1,9 @@
 /** Completes the nodes of a cluster's state with what the configuration says about them. */
-import { getClusterConfiguration, isNodeDown, isVoter } from '../../api/index.ts';
-import type { Coverage, NodeState } from '../../api/index.ts';
+import { isVoter } from '../../consensus/members.ts';
+import type { Coverage } from '../../trace/model/coverage/coverage.ts';
+import { getClusterConfiguration } from '../../trace/model/state/members.ts';
 import { absentNode, compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
 import { isNonMember } from './membership.ts';
 
 /**

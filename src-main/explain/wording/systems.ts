@@ -1,6 +1,8 @@
 /** Names the software that runs as the nodes of a cluster, and says what the lab cannot observe in it. */
-import { formatSystem, getProtocolName, isOpaqueCluster, isUserProgram } from '../../api/index.ts';
-import type { Coverage, NamedRunSystem, SystemSummary } from '../../api/index.ts';
+import type { SystemSummary } from '../../api/contract.ts';
+import { isOpaqueCluster, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { formatSystem, isUserProgram, type NamedRunSystem } from '../../trace/model/coverage/run-system.ts';
+import { getProtocolName } from '../../trace/model/protocols/protocols.ts';
 
 /** Returns the label of a system in a list of choices. */
 export function formatSystemChoice({ id, name, version, missing, needsProgram }: SystemSummary): string {

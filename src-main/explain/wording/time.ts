@@ -1,5 +1,5 @@
 /** Chooses how many decimal places a timestamp needs for a zoom level or in a list of events. */
-import { EVENT_DECIMALS, type Rounding } from '../../api/index.ts';
+import { EVENT_DECIMALS, type Rounding } from '../../text/time-format.ts';
 
 const SECOND = 1_000_000_000;
 

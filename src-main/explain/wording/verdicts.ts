@@ -4,9 +4,11 @@ import {
   RULE_DEFINITIONS,
   describeRule,
   listRulesForProtocol,
-} from '../../api/index.ts';
-import type { Coverage, RuleOutcome, RuleDescription } from '../../api/index.ts';
+  type RuleDescription,
+} from '../../checks/model/rule-book.ts';
 import { getRuleName } from '../../checks/model/rule-names.ts';
+import type { Coverage } from '../../trace/model/coverage/coverage.ts';
+import type { RuleOutcome } from '../../trace/model/coverage/rule-outcome.ts';
 
 export { getRuleName };
 

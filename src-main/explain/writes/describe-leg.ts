@@ -1,4 +1,4 @@
-import type { WriteLeg, WritePart } from '../../api/index.ts';
+import type { WriteLeg, WritePart } from '../../trace/model/writes/write-path.ts';
 
 const SYNCS = {
   earlier: 'busy with earlier entries',

@@ -1,11 +1,6 @@
 /** Decides whether one part explains the time of a write, or the difference between two samples of writes. */
-import {
-  formatDuration,
-  type LatencyParts,
-  type PartTime,
-  type WritePart,
-  type WriteSample,
-} from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { LatencyParts, PartTime, WritePart, WriteSample } from '../../trace/model/writes/write-path.ts';
 import { describeWait } from './part-names.ts';
 
 export interface DominantPart {

@@ -1,5 +1,6 @@
-import { formatDuration, type OperationRow } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import { isQueueMaterial } from '../../trace/model/load/latency.ts';
+import type { OperationRow } from '../../trace/model/queries/rows.ts';
 
 /**
  * Formats the time from when an operation was due until it ended, such as `56 ms` or

@@ -1,5 +1,5 @@
 /** The words for the parts of a write. A busy receiver looks like a slow link, so none of them says "network". */
-import type { PartTime, WritePart } from '../../api/index.ts';
+import type { PartTime, WritePart } from '../../trace/model/writes/write-path.ts';
 import { formatList } from '../wording/format.ts';
 
 const TITLES: Readonly<Record<WritePart, string>> = {

@@ -1,8 +1,9 @@
 /** Lays out the path of one write as a waterfall. */
-import { formatDuration } from '../../api/index.ts';
-import type { OperationLifecycle, ParallelWork, WriteLeg, WritePart } from '../../api/index.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import type { OperationLifecycle } from '../../trace/model/queries/lifecycles.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { listQueueLegs, sumParts } from '../../trace/model/writes/sum-parts.ts';
+import type { ParallelWork, WriteLeg, WritePart } from '../../trace/model/writes/write-path.ts';
 import { describeLeg } from './describe-leg.ts';
 import { findDominantPart } from './dominant-part.ts';
 

@@ -1,10 +1,11 @@
 /** Removes from a model the faults that did not matter in its run, so that they cannot change the answer. */
-import { haltsNode, isIdleFault, type Incident, type TraceEvent } from '../../api/index.ts';
 import { omitActions, type ScenarioDraft } from '../../experiments/what-if/scenario-draft.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { listFaultsInStep } from '../../scenarios/language/step.ts';
 import { scenarioSchema } from '../../scenarios/scenario.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
-import { formatEventId } from '../../trace/model/events.ts';
+import { formatEventId, type TraceEvent } from '../../trace/model/events.ts';
+import { haltsNode, isIdleFault } from '../../trace/model/faults/effects.ts';
 
 export const IDLE_FAULTS_ASSUMPTION = 'Faults on types of message that the run never sent are left out.';
 

@@ -1,6 +1,4 @@
 /** Makes the model of an incident in server logs. */
-import { isEtcdManaged, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
-import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { planRequestSchema } from '../../api/plan-schema.ts';
 import { parseTimers } from '../../experiments/plan/parse-timers.ts';
 import { checkTimers, getHeartbeatMs, getTimeoutMs } from '../../experiments/plan/timers.ts';
@@ -10,7 +8,14 @@ import type { Timers } from '../../explain/reproduction/cluster-settings.ts';
 import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
 import { formatCause } from '../../explain/summary-layout/cause-list.ts';
 import type { RunIncidents } from '../../explain/summary/load-incidents.ts';
+import {
+  isEtcdManaged,
+  readEtcdDistribution,
+  readLoggingSystems,
+} from '../../formats/model/import-summary.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { listProfileSummaries } from '../content/bundled-resources.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 

@@ -1,7 +1,5 @@
 /** Makes the model of an incident in a trace, for the window and for `what-if`. */
 import { formatRuleNames } from '../../checks/model/rule-names.ts';
-import { getImportFormat, hasServerClocks, isIdleFault, slowsWrites } from '../../api/index.ts';
-import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
 import { SMALLEST_DIFFERENCE } from '../../experiments/what-if/compare-samples.ts';
 import { NoModelError, type IncidentModel } from '../../experiments/what-if/incident-model.ts';
@@ -9,14 +7,20 @@ import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
 import { sortWorstFirst } from '../../explain/summary-layout/sort-worst-first.ts';
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { composeIncidentScenario, stringifyScenario } from '../../scenarios/incidents/compose-scenario.ts';
 import type { IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { listIncidentEntries } from '../../scenarios/catalogue/gallery-entries.precomputed.ts';
 import { pluralize } from '../../text/words.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { getImportFormat } from '../../trace/model/coverage/imported.ts';
 import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
+import { isIdleFault, slowsWrites } from '../../trace/model/faults/effects.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { describeIncident, InvalidTimersError, modelLogs } from './model-logs.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 import { listRecordedScenarios } from './recorded-scenarios.ts';

@@ -1,18 +1,18 @@
-import {
-  affectsMessages,
-  getFaultEffect,
-  haltsNode,
-  hasServerClocks,
-  isIdleFault,
-  type FaultEffect,
-  type TraceQueryFunction,
-} from '../../api/index.ts';
 import type { ObservedDelays } from '../../experiments/what-if/incident-model.ts';
 import { loadLogEvidence, type DiagnosedRun, type Warning } from '../../explain/causes/log-evidence.ts';
 import { WINDOW_NS } from '../../explain/causes/time-windows.ts';
 import type { RunIncidents } from '../../explain/summary/load-incidents.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
+import {
+  affectsMessages,
+  getFaultEffect,
+  haltsNode,
+  isIdleFault,
+  type FaultEffect,
+} from '../../trace/model/faults/effects.ts';
 import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 
 /** The z-score of the 99th percentile. */
 const Z_P99 = 2.33;

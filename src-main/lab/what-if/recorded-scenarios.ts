@@ -1,9 +1,8 @@
 /** Makes the scenarios that repeat a run of the lab, or one of its incidents, in the simulation. */
-import { isIdleFault } from '../../api/index.ts';
-import type { Incident, Nanoseconds, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { parseProtocolId } from '../../consensus/protocols.ts';
 import { NoModelError, type ModelScenario } from '../../experiments/what-if/incident-model.ts';
 import { readDraft, toYaml, type ScenarioDraft } from '../../experiments/what-if/scenario-draft.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
 import { readRecordedOptions } from '../../scenarios/header.ts';
@@ -12,6 +11,10 @@ import { omitDefaultOptions } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { scenarioSchema } from '../../scenarios/scenario.ts';
 import { getStartOptions } from '../../trace/model/actions/options-at.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { isIdleFault } from '../../trace/model/faults/effects.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { loadScenarioEvents } from '../reruns/recorded-scenario.ts';
 import {
   IDLE_FAULTS_ASSUMPTION,

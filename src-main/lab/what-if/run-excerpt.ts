@@ -1,9 +1,8 @@
 /** Reduces the events of a run to those of one time range, and shortens the intervals in which nothing changes. */
-import type { Nanoseconds } from '../../api/index.ts';
 import { getModelledLengthNs, sumOverlapsNs } from '../../explain/reproduction/shorten-intervals.ts';
 import { changesSetup } from '../../explain/slowdowns/load-periods.ts';
 import type { Span } from '../../explain/summary-layout/lane-picture.ts';
-import { formatEventId, type TraceEvent } from '../../trace/model/events.ts';
+import { formatEventId, type TraceEvent, type Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 
 interface RecordedRun {

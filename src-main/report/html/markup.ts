@@ -2,7 +2,7 @@
  * Safe HTML templates. Titles and notes are untrusted, so every interpolated value is escaped unless it is
  * `Markup`.
  */
-import { escapeMarkup } from '../../api/index.ts';
+import { escapeMarkup } from '../../text/escape-markup.ts';
 
 /** A piece of trusted HTML, normally created by {@link html}. */
 export class Markup {

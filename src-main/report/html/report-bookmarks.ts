@@ -1,11 +1,12 @@
 /** The section of a report that shows the Timeline around each note, and the state of every node. */
-import { getVocabulary } from '../../api/index.ts';
-import type { NodeState, ProtocolVocabulary } from '../../api/index.ts';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
 import { describeNodeBallot } from '../../explain/wording/ballots.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../explain/wording/node-facts.ts';
 import { getRoleOrStatusLabel } from '../../explain/wording/nodes.ts';
 import type { TimelineImage } from '../../explain/timeline/timeline-image.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { NodeState } from '../../trace/model/state/state.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportData, ReportBookmark } from '../report-data.ts';

@@ -1,12 +1,12 @@
 /** The Checks section of a report: the verdict for each rule, and each violation with its evidence. */
-import { countOutcomes, getRuleOutcome } from '../../api/index.ts';
+import type { RunVerdict } from '../../checks/model/run-verdict.ts';
+import type { TraceCheckResult } from '../../checks/model/verdict.ts';
 import {
   describeOmittedFindings,
   groupFindings,
   RELATED_FINDINGS_HEADING,
 } from '../../explain/findings/finding-groups.ts';
 import { describeFindingOrigin } from '../../explain/findings/describe-findings.ts';
-import type { RunVerdict, TraceCheckResult, TraceInfo } from '../../api/index.ts';
 import type { RuleFindings } from '../../explain/findings/finding-groups.ts';
 import type { TimelineImage } from '../../explain/timeline/timeline-image.ts';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
@@ -19,6 +19,8 @@ import {
   getSelectionForFinding,
   listFindingNotes,
 } from '../../explain/findings/check-rows.ts';
+import { countOutcomes, getRuleOutcome } from '../../trace/model/coverage/rule-outcome.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { renderViolationDiagram } from './violation-diagram.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';

@@ -1,6 +1,4 @@
 /** The opening of a report: the result, the picture, and one row for each effect. */
-import type { Cause, CauseEvidence, Effect, Incident, UserNote } from '../../api/index.ts';
-import { getVocabulary, pluralize, MISSING_EVENTS_NOTE, listChangedRuleNotes } from '../../api/index.ts';
 import { createPalette } from '../../explain/drawing/palette.ts';
 import { listRemedies } from '../../explain/remedies/list-remedies.ts';
 import { placeNotes, type StoryRow } from '../../explain/story/notes.ts';
@@ -24,6 +22,13 @@ import {
 import type { LanePicture } from '../../explain/summary-layout/lane-picture.ts';
 import { layoutWarningTable } from '../../explain/summary-layout/warning-table.ts';
 import { isMemberName, splitAtNames } from '../../explain/wording/member-names.ts';
+import type { Cause, CauseEvidence } from '../../formats/model/diagnosis.ts';
+import type { Incident } from '../../formats/model/incidents.ts';
+import type { Effect, UserNote } from '../../formats/model/story.ts';
+import { pluralize } from '../../text/words.ts';
+import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { listChangedRuleNotes } from '../../trace/wording/describe-changed-rules.ts';
 import { LIGHT_TOKENS } from '../light-tokens.ts';
 import type { ReportData } from '../report-data.ts';
 import { html, Markup } from './markup.ts';

@@ -1,17 +1,17 @@
 /**
  * Renders a report as a single self-contained HTML page, with no scripts, external files or network requests.
  */
-import { formatSystem, getNamedSystem } from '../../trace/model/coverage/run-system.ts';
-import type { ReportSection } from '../../api/index.ts';
+import type { ReportSection } from '../../formats/model/report-formats.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import {
   getMeasureCertainty,
-  formatDuration,
   formatMeasure,
   formatWithCertainty,
-  getVocabulary,
-} from '../../api/index.ts';
+} from '../../trace/model/coverage/certainty.ts';
+import { formatSystem, getNamedSystem } from '../../trace/model/coverage/run-system.ts';
 import type { TimelineImage } from '../../explain/timeline/timeline-image.ts';
 import { bytes, formatCount, pluralize } from '../../explain/wording/format.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { LIGHT_TOKENS } from '../light-tokens.ts';
 import { html, Markup } from './markup.ts';
 import { renderChecksSection } from './report-checks.ts';

@@ -1,9 +1,9 @@
 /** The section of a report that shows the slowest failovers round by round. */
-import { getVocabulary } from '../../api/index.ts';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
 import { formatFailoverTime } from '../../explain/elections/failovers.ts';
 import { layOutRounds, type PhaseRow, type RoundRow } from '../../explain/elections/rounds-table.ts';
 import { capitalize } from '../../explain/wording/format.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import type { ReportData } from '../report-data.ts';
 import { html, type Markup } from './markup.ts';
 import { renderFold, renderTable } from './report-table.ts';

@@ -1,20 +1,6 @@
 /** The sections of a report that follow the bookmarks: the tables, the latency chart and the settings. */
-import {
-  drawFigure,
-  renderFigureSvg,
-  isInferredFault,
-  readImportSummary,
-  getMeasureCertainty,
-  formatMilliseconds,
-  getLeaderlessTimeMs,
-  formatCampaign,
-  formatMeasure,
-  hasClientTimes,
-  hasServerClocks,
-  formatWithCertainty,
-  getVocabulary,
-} from '../../api/index.ts';
-import type { Coverage, ElectionRow, FaultRow, ProtocolVocabulary, RunMetricName } from '../../api/index.ts';
+import { drawFigure } from '../../experiments/figure/draw-figure.ts';
+import { renderFigureSvg } from '../../experiments/figure/figure-svg.ts';
 import type { TimeChartDescription } from '../../explain/charts/chart-description.ts';
 import { listClientFigures } from '../../explain/charts/client-figures.ts';
 import { describeMeasuredTime } from '../../explain/wording/describe-measures.ts';
@@ -30,6 +16,21 @@ import { formatFaultTitle, formatFaultParameterLines } from '../../explain/wordi
 import { bytes, formatCount, pluralize } from '../../explain/wording/format.ts';
 import { isInferredStall } from '../../explain/summary/fault-sentences.ts';
 import { describeImportedFiles } from '../../explain/summary-layout/appendix.ts';
+import { readImportSummary } from '../../formats/model/import-summary.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import {
+  getMeasureCertainty,
+  formatCampaign,
+  formatMeasure,
+  formatWithCertainty,
+  type RunMetricName,
+} from '../../trace/model/coverage/certainty.ts';
+import { hasClientTimes, hasServerClocks, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import { getLeaderlessTimeMs } from '../../trace/model/elections/leaderless-periods.ts';
+import { isInferredFault } from '../../trace/model/faults/inferred.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import type { ElectionRow, FaultRow } from '../../trace/model/queries/rows.ts';
 import { LIGHT_TOKENS } from '../light-tokens.ts';
 import { html, Markup } from './markup.ts';
 import type { ReportData } from '../report-data.ts';

@@ -1,4 +1,4 @@
-import type { WhatIfResult } from '../../api/index.ts';
+import type { WhatIfResult } from '../../experiments/model/what-if.ts';
 import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
 import { html, type Markup } from './markup.ts';
 import { renderTable } from './report-table.ts';

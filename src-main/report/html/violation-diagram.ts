@@ -1,7 +1,8 @@
 /** Writes the diagram of a linearizability violation, which the Checks view also shows, as a static SVG. */
-import type { TraceInfo, ViolationExplanation } from '../../api/index.ts';
+import type { ViolationExplanation } from '../../checks/model/linearizability/explain.ts';
 import { describeViolationDiagram } from '../../explain/charts/violation-diagram.ts';
 import { getDefaultTimeScale } from '../../explain/drawing/ruler.ts';
+import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { renderShape } from './report-picture.ts';

@@ -1,18 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { REPORT_SECTION_NAMES, escapeMarkup } from '../../../src-main/api/index.ts';
-import type {
-  BookmarkRow,
-  QueryName,
-  ReportSection,
-  RunMetrics,
-  TraceQueryFunction,
-} from '../../../src-main/api/index.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import { getRuleName } from '../../../src-main/explain/wording/verdicts.ts';
+import { REPORT_SECTION_NAMES, type ReportSection } from '../../../src-main/formats/model/report-formats.ts';
 import { html } from '../../../src-main/report/html/markup.ts';
 import { renderReportPage } from '../../../src-main/report/html/report-page.ts';
 import { gatherReportData } from '../../../src-main/report/report-data.ts';
 import type { ReportCheckResult } from '../../../src-main/report/report-context.ts';
+import { escapeMarkup } from '../../../src-main/text/escape-markup.ts';
+import type { TraceQueryFunction } from '../../../src-main/trace/model/queries/query-function.ts';
+import type { QueryName } from '../../../src-main/trace/model/queries/query-schemas.ts';
+import type { BookmarkRow } from '../../../src-main/trace/model/queries/rows.ts';
+import type { RunMetrics } from '../../../src-main/trace/model/queries/run-metrics.ts';
 import { rule, staleRead, traceCheck } from './check-fixtures.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';

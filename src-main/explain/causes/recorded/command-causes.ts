@@ -1,5 +1,7 @@
 /** Finds the causes of a lost leader that a run recorded, but that are not faults: commands, exits and step-downs. */
-import type { ClusterState, TraceEvent, Voters } from '../../../api/index.ts';
+import type { TraceEvent } from '../../../trace/model/events.ts';
+import type { Voters } from '../../../trace/model/quorums.ts';
+import type { ClusterState } from '../../../trace/model/state/state.ts';
 import type { LossClaim } from '../leader-loss.ts';
 import { AFTERMATH_TIMEOUTS, findImpairedTarget, type PhaseContext, type Onset } from './obstacles.ts';
 import { observe, type Suspect } from '../suspect.ts';

@@ -1,14 +1,12 @@
 /** Finds the causes of an outage among the faults and commands that a run recorded. */
-import {
-  getFaultEffect,
-  hasServerClocks,
-  isIdleFault,
-  isInferredFault,
-  isLeaderlessProtocol,
-  selectClaims,
-} from '../../../api/index.ts';
-import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../../api/index.ts';
+import { selectClaims, type ClaimedIncident } from '../../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import type { EventKind } from '../../../trace/model/events.ts';
+import { getFaultEffect, isIdleFault } from '../../../trace/model/faults/effects.ts';
+import { isInferredFault } from '../../../trace/model/faults/inferred.ts';
 import { REAL_STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
+import { isLeaderlessProtocol } from '../../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import { formatList } from '../../wording/format.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';

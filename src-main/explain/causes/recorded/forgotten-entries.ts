@@ -1,5 +1,5 @@
 /** Recognises a follower that has lost entries which the Raft leader still counts as stored there. */
-import type { TraceQueryFunction } from '../../../api/index.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
 import { blameFault, loadRecordedFault } from '../blame-fault.ts';
 import type { DiagnosedRun } from '../log-evidence.ts';
 import type { PhaseContext } from './obstacles.ts';

@@ -1,9 +1,9 @@
 /** Turns a fault into what it delays, by how much, and from when until when. */
-import { getFaultEffect } from '../../../api/index.ts';
-import type { FaultRow } from '../../../api/index.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
+import { getFaultEffect } from '../../../trace/model/faults/effects.ts';
 import { estimateFaultDelay } from '../../../trace/model/faults/estimate-fault-delay.ts';
 import type { Delay } from '../../../trace/model/faults/quorum-model.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 
 /** The effect of a fault, in the interval in which it has that effect. */

@@ -1,5 +1,6 @@
 /** Recognises an outage whose only cause is that too many nodes were down. */
-import type { LostMajority, NodeId } from '../../../api/index.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { LostMajority } from '../../../formats/model/diagnosis.ts';
 import { compareNodeIds } from '../../../trace/model/state/reducer.ts';
 import { listStruckTogether } from '../../wording/fault-phrases.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';

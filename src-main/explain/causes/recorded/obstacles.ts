@@ -1,5 +1,7 @@
 /** The rules that ask what began a phase of an outage, and why no quorum could end it sooner. */
-import { getFaultEffect, type Nanoseconds, type NodeId, type TraceEvent } from '../../../api/index.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Nanoseconds, TraceEvent } from '../../../trace/model/events.ts';
+import { getFaultEffect } from '../../../trace/model/faults/effects.ts';
 import { STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';

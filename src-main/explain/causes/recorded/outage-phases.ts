@@ -1,23 +1,14 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import {
-  getClusterConfiguration,
-  getFaultEffect,
-  getMeasuredEndNs,
-  getVoters,
-  haltsNode,
-  selectClaims,
-} from '../../../api/index.ts';
-import type {
-  ClaimedIncident,
-  ClusterState,
-  EventKind,
-  FaultRow,
-  Nanoseconds,
-  NodeId,
-  TraceEvent,
-  TraceQueryFunction,
-  Voters,
-} from '../../../api/index.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import { selectClaims, type ClaimedIncident } from '../../../formats/model/diagnosis.ts';
+import type { EventKind, Nanoseconds, TraceEvent } from '../../../trace/model/events.ts';
+import { getFaultEffect, haltsNode } from '../../../trace/model/faults/effects.ts';
+import { getMeasuredEndNs } from '../../../trace/model/outages/outage-tracker.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
+import { getVoters, type Voters } from '../../../trace/model/quorums.ts';
+import { getClusterConfiguration } from '../../../trace/model/state/members.ts';
+import type { ClusterState } from '../../../trace/model/state/state.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';

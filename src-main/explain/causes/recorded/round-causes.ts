@@ -1,10 +1,7 @@
 /** Explains an outage that no fault held up by its failed election rounds or its competing candidates or proposers. */
-import {
-  hasServerClocks,
-  selectClaims,
-  type ClaimedIncident,
-  type TraceQueryFunction,
-} from '../../../api/index.ts';
+import { selectClaims, type ClaimedIncident } from '../../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
 import { isFailedRound, sumRoundsMs } from '../../elections/describe-failed-rounds.ts';
 import { pluralize } from '../../wording/format.ts';
 import type { DiagnosedRun } from '../log-evidence.ts';

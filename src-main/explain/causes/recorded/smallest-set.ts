@@ -1,5 +1,5 @@
 /** Finds the smallest set of faults that accounts for every obstacle that an outage had. */
-import type { Nanoseconds } from '../../../api/index.ts';
+import type { Nanoseconds } from '../../../trace/model/events.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { Impairment } from './impairments.ts';
 import type { DelayFunction, Estimate } from '../../../trace/model/faults/quorum-model.ts';

@@ -1,6 +1,7 @@
 /** Adds the operations that the clients never sent to the summary of a run. */
-import type { IncidentSummary, TraceInfo } from '../../../api/index.ts';
+import type { IncidentSummary } from '../../../formats/model/incidents.ts';
 import { isOverload } from '../../../trace/model/load/backlog.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
 import {
   describeBacklog,
   formatOverloadTitle,

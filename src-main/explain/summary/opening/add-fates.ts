@@ -1,5 +1,5 @@
 /** Adds what became of the writes to the opening of a summary. */
-import type { IncidentSummary } from '../../../api/index.ts';
+import type { IncidentSummary } from '../../../formats/model/incidents.ts';
 import { describeRunFates } from '../../fates/describe-notable-writes.ts';
 import { areAllWritesListed } from '../../fates/load-run-fates.ts';
 import type { RunResult } from './run-result.ts';

@@ -1,5 +1,7 @@
 /** Says how long restarted nodes took to catch up. */
-import { formatMilliseconds, type CatchUp, type TraceInfo } from '../../../api/index.ts';
+import { formatMilliseconds } from '../../../text/time-format.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
+import type { CatchUp } from '../../../trace/model/queries/run-metrics.ts';
 import { compareNodeIds } from '../../../trace/model/state/reducer.ts';
 import { formatList } from '../../wording/format.ts';
 

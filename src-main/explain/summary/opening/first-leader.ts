@@ -1,14 +1,11 @@
 /** Describes the wait for a run's first leader, whether or not one was elected, if a round of that election failed. */
-import {
-  getVocabulary,
-  hasServerClocks,
-  isProtocolTrace,
-  type ElectionRound,
-  type ProtocolVocabulary,
-  type Incident,
-  type TraceQueryFunction,
-} from '../../../api/index.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
 import { spellCount } from '../../../text/words.ts';
+import { hasServerClocks, isProtocolTrace } from '../../../trace/model/coverage/coverage.ts';
+import type { ProtocolVocabulary } from '../../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { ElectionRound } from '../../../trace/model/rounds/election-rounds.ts';
 import { isFailedRound } from '../../elections/describe-failed-rounds.ts';
 import { describeOutcome, describeSplitVote } from '../../elections/describe-round.ts';
 import { formatFailoverTime, listFailovers } from '../../elections/failovers.ts';

@@ -1,5 +1,5 @@
 /** The opening of Summary for a run that started from given logs. */
-import { formatDuration } from '../../../api/index.ts';
+import { formatDuration } from '../../../text/time-format.ts';
 import type { RunResult } from './run-result.ts';
 
 /** Returns the headline of a run in which nothing else went wrong. */

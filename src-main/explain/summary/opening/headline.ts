@@ -1,22 +1,21 @@
 /** Prints the result of a run in one line, from its claims, its causes and its verdict. */
+import { LINEARIZABILITY_CHECK_ID } from '../../../checks/model/rule-book.ts';
+import { selectClaims, type IncidentClaim } from '../../../formats/model/diagnosis.ts';
+import { isLoggingSystemUnknown } from '../../../formats/model/import-summary.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../../formats/model/slowdowns.ts';
+import { formatDuration } from '../../../text/time-format.ts';
+import { hasServerClocks, isClientHistory } from '../../../trace/model/coverage/coverage.ts';
+import { formatSystem, getNamedSystem, isUserProgram } from '../../../trace/model/coverage/run-system.ts';
+import { isOverload } from '../../../trace/model/load/backlog.ts';
+import { findLongestOutage, type Outage } from '../../../trace/model/outages/join-outages.ts';
+import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import {
-  findLongestOutage,
-  formatDuration,
-  formatSystem,
-  getNamedSystem,
   getProtocolName,
   getVocabulary,
-  hasServerClocks,
-  isClientHistory,
   isLeaderlessProtocol,
-  isUserProgram,
-  LINEARIZABILITY_CHECK_ID,
-  selectClaims,
-  isLoggingSystemUnknown,
-} from '../../../api/index.ts';
-import type { DescribedSlowdown, Incident, IncidentClaim, Outage, TraceInfo } from '../../../api/index.ts';
-import { isOverload } from '../../../trace/model/load/backlog.ts';
-import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
+} from '../../../trace/model/protocols/protocols.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
 import { MEMBER_FAILURES } from '../../causes/member-failures.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';

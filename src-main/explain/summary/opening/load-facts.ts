@@ -1,5 +1,5 @@
 /** Loads the results that follow the outcome: the first leader, catch-up times, and that no write was lost. */
-import type { IncidentSummary } from '../../../api/index.ts';
+import type { IncidentSummary } from '../../../formats/model/incidents.ts';
 import { describeCatchUps } from './catch-up-sentences.ts';
 import { isFirstLeaderMain } from './headline.ts';
 import { haveChecksFoundAllWrites, NO_WRITE_LOST } from './no-write-lost.ts';

@@ -1,20 +1,14 @@
 /** Loads what `quorum-lab run` says about a run: the opening of its summary, and the gist of Latency. */
-import {
-  getVocabulary,
-  hasClientTimes,
-  hasServerClocks,
-  MANUAL_CLIENT,
-  selectClaims,
-} from '../../../api/index.ts';
-import type {
-  Incident,
-  IncidentSummary,
-  OperationRow,
-  ProtocolVocabulary,
-  RunVerdict,
-  TraceQueryFunction,
-  WriteEffect,
-} from '../../../api/index.ts';
+import type { RunVerdict } from '../../../checks/model/run-verdict.ts';
+import { selectClaims } from '../../../formats/model/diagnosis.ts';
+import type { Incident, IncidentSummary } from '../../../formats/model/incidents.ts';
+import type { WriteEffect } from '../../../formats/model/slowdowns.ts';
+import { hasClientTimes, hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import { MANUAL_CLIENT } from '../../../trace/model/fates/write-fate.ts';
+import type { ProtocolVocabulary } from '../../../trace/model/protocols/protocol-vocabulary.ts';
+import { getVocabulary } from '../../../trace/model/protocols/protocols.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { OperationRow } from '../../../trace/model/queries/rows.ts';
 import { FEW_WRITES_MAX } from '../../fates/few-writes.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatFailoverTime, listFailovers, sortSlowestFirst } from '../../elections/failovers.ts';

@@ -1,6 +1,10 @@
 /** Prints the sentences below the headline of server logs: how they end, when their incidents were, and what they lack. */
-import { formatDuration, isLoggingSystemUnknown, selectClaims, toUtcTimestamp } from '../../../api/index.ts';
-import type { Incident, TraceInfo } from '../../../api/index.ts';
+import { selectClaims } from '../../../formats/model/diagnosis.ts';
+import { isLoggingSystemUnknown } from '../../../formats/model/import-summary.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
+import { formatDuration } from '../../../text/time-format.ts';
+import { toUtcTimestamp } from '../../../text/utc-time.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import {
   formatSlowdownComparison,

@@ -1,15 +1,14 @@
 /** Finds the times in which clients waited for much longer than the cluster was unable to commit. */
-import { getFaultEffect, getVocabulary } from '../../../api/index.ts';
-import type {
-  FaultRow,
-  Incident,
-  LongestWait,
-  NodeId,
-  Outage,
-  TraceQueryFunction,
-} from '../../../api/index.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
 import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
+import { getFaultEffect } from '../../../trace/model/faults/effects.ts';
 import { formatLinkName } from '../../../trace/model/faults/links.ts';
+import type { Outage } from '../../../trace/model/outages/join-outages.ts';
+import { getVocabulary } from '../../../trace/model/protocols/protocols.ts';
+import type { LongestWait } from '../../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
 import { isWaitMuchLonger } from '../../wording/client-wait.ts';
 import { isActiveAt, type RunRows } from '../find-incidents.ts';
 import { listOutagesDuring } from '../leaderless-time.ts';

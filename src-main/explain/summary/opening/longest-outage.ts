@@ -1,6 +1,9 @@
 /** Finds the causes of the longest outage, if its incident holds other outages too. */
-import { findLongestOutage, hasServerClocks } from '../../../api/index.ts';
-import type { Incident, OutageRow, TraceQueryFunction } from '../../../api/index.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import { findLongestOutage } from '../../../trace/model/outages/join-outages.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { OutageRow } from '../../../trace/model/queries/rows.ts';
 import { findTriggers, type RunRows } from '../find-incidents.ts';
 import { describeIncident } from '../incident.ts';
 import { listClaimedOutages } from '../leaderless-time.ts';

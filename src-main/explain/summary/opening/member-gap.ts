@@ -1,6 +1,9 @@
 /** Finds how long one member knew no leader, for logs that do not show how long the whole cluster had none. */
-import { hasTimesOfDay } from '../../../api/index.ts';
-import type { Incident, NodeId, TraceEvent, TraceQueryFunction } from '../../../api/index.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
+import { hasTimesOfDay } from '../../../trace/model/coverage/coverage.ts';
+import type { TraceEvent } from '../../../trace/model/events.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import type { RunRows } from '../find-incidents.ts';

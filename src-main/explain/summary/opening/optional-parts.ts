@@ -1,4 +1,4 @@
-import type { TraceQueryFunction } from '../../../api/index.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
 import { formatError } from '../../wording/format.ts';
 
 /** Loads the parts of a summary without which the rest is still true, and says which of them are missing. */

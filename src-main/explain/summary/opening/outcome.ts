@@ -1,15 +1,13 @@
 /** Prints the one sentence below the headline, and the caveats that follow it. */
-import {
-  describeUncheckedOperations,
-  formatDuration,
-  getMeasuredEndNs,
-  getVocabulary,
-  hasServerClocks,
-  isClientHistory,
-  selectClaims,
-  uncapitalize,
-} from '../../../api/index.ts';
-import type { DescribedSlowdown, Incident, IncidentSummary } from '../../../api/index.ts';
+import { describeUncheckedOperations } from '../../../checks/model/run-verdict.ts';
+import { selectClaims } from '../../../formats/model/diagnosis.ts';
+import type { Incident, IncidentSummary } from '../../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../../formats/model/slowdowns.ts';
+import { formatDuration } from '../../../text/time-format.ts';
+import { uncapitalize } from '../../../text/words.ts';
+import { hasServerClocks, isClientHistory } from '../../../trace/model/coverage/coverage.ts';
+import { getMeasuredEndNs } from '../../../trace/model/outages/outage-tracker.ts';
+import { getVocabulary } from '../../../trace/model/protocols/protocols.ts';
 import { describeSleeps } from '../../../trace/wording/describe-sleeps.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';

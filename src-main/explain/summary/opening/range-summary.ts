@@ -1,13 +1,8 @@
 /** Turns the summary of one range into the summary of a run with many ranges. */
-import { computeGroupOutages } from '../../../api/index.ts';
-import type {
-  DescribedSlowdown,
-  GroupOutages,
-  GroupOverview,
-  GroupTally,
-  IncidentSummary,
-  Recovered,
-} from '../../../api/index.ts';
+import type { IncidentSummary, Recovered } from '../../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../../formats/model/slowdowns.ts';
+import { computeGroupOutages, type GroupOutages } from '../../../trace/model/group-outages.ts';
+import type { GroupOverview, GroupTally } from '../../../trace/model/groups.ts';
 import {
   describeOtherRangeProblems,
   describeOtherRanges,

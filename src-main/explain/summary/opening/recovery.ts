@@ -1,5 +1,6 @@
 /** Judges whether a run recovered from its incidents. */
-import { selectClaims, type Incident, type Recovered } from '../../../api/index.ts';
+import { selectClaims } from '../../../formats/model/diagnosis.ts';
+import type { Incident, Recovered } from '../../../formats/model/incidents.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { endsWithStall, isOutage } from '../describe-claims.ts';
 import { selectOpenFailures } from '../failed-members.ts';

@@ -1,6 +1,8 @@
 /** The facts from which the headline and the outcome are printed. */
-import type { DescribedSlowdown, Incident, IncidentClaim } from '../../../api/index.ts';
 import type { RunVerdict } from '../../../checks/model/run-verdict.ts';
+import type { IncidentClaim } from '../../../formats/model/diagnosis.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
+import type { DescribedSlowdown } from '../../../formats/model/slowdowns.ts';
 import type { WarningAccount } from '../../../formats/model/warning-account.ts';
 import type { Backlog } from '../../../trace/model/load/backlog.ts';
 import type { RunFates } from '../../fates/load-run-fates.ts';

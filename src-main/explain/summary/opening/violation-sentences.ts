@@ -1,7 +1,7 @@
 /** Says what a run's violations mean for its clients, for the headline and the sentence below it. */
-import { LINEARIZABILITY_CHECK_ID } from '../../../api/index.ts';
 import { NO_LOST_WRITES } from '../../../checks/model/count-lost-writes.ts';
 import { summarizeForcedLosses } from '../../../checks/model/replicated-log/forced-losses.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../../../checks/model/rule-book.ts';
 import {
   describeHarm,
   findGravestRule,

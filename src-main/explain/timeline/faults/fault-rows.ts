@@ -1,5 +1,5 @@
 /** Arranges the faults of a run, and the causes diagnosed from its logs, in the rows of the faults lane. */
-import type { FaultRow } from '../../../api/index.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { assignSpansToRows } from '../../drawing/spans.ts';
 import { listStruckTogether, mergeAlikeFaults } from '../../wording/fault-phrases.ts';

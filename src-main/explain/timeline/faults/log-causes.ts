@@ -1,7 +1,13 @@
 /** Places the causes that were diagnosed from server logs in time, for the Timeline and the Cluster view. */
-import { getFaultEffect, getWarningInterval, hasServerClocks } from '../../../api/index.ts';
-import type { Cause, EventId, Incident, TraceInfo, TraceQueryFunction } from '../../../api/index.ts';
+import type { Cause } from '../../../formats/model/diagnosis.ts';
+import type { Incident } from '../../../formats/model/incidents.ts';
 import type { Span } from '../../../formats/model/lane-picture.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import type { EventId } from '../../../trace/model/events.ts';
+import { getFaultEffect } from '../../../trace/model/faults/effects.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import { getWarningInterval } from '../../../trace/model/server-warnings.ts';
 import { listCauseEvents } from '../../summary-layout/cause-list.ts';
 import { spansTouch } from '../../drawing/spans.ts';
 

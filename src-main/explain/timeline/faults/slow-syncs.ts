@@ -1,6 +1,11 @@
 /** Loads, lays out and draws slow syncs, as spans below each node's role bar. */
-import { formatDuration, getFaultEffect, hasServerClocks } from '../../../api/index.ts';
-import type { FaultRow, SlowSync, TraceInfo, TraceQueryFunction } from '../../../api/index.ts';
+import { formatDuration } from '../../../text/time-format.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import { getFaultEffect } from '../../../trace/model/faults/effects.ts';
+import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
+import type { SlowSync } from '../../../trace/model/queries/timeline-rows.ts';
 import {
   addInterval,
   findUncoveredIntervals,

@@ -1,12 +1,15 @@
 /** Tests how the window shows membership, snapshots, leases, leadership transfers and reads. */
+import type { Configuration } from '../../../../src-main/consensus/replica.ts';
 import { createTimeAxis } from '../../../../src-main/explain/drawing/axis.ts';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createSSRApp } from 'vue';
 import type { Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
-import type { Configuration, ActiveConfiguration, MessageDetail } from '../../../../src-main/api/index.ts';
-import { formsQuorum, getClusterConfiguration, MAJORITY } from '../../../../src-main/api/index.ts';
 import { parseCall } from '../../../../src-main/api/schemas.ts';
+import type { MessageDetail } from '../../../../src-main/trace/model/queries/rows.ts';
+import { formsQuorum, MAJORITY } from '../../../../src-main/trace/model/quorums.ts';
+import { getClusterConfiguration } from '../../../../src-main/trace/model/state/members.ts';
+import type { ActiveConfiguration } from '../../../../src-main/trace/model/state/state.ts';
 import {
   getCommandAvailability,
   defineCommands,
