@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'vitest';
-import { isRunning, isStopped, listDescendants } from '../harness/process-table.ts';
+import { isPaused, isRunning, listDescendants } from '../harness/process-table.ts';
 import { cli } from '../harness/run-cli.ts';
 import type { ScenarioFolder } from '../harness/scenario-folder.ts';
 
@@ -35,7 +35,7 @@ export async function killLabWithPausedMember(
   ];
   const lab = spawn(process.execPath, args, { stdio: 'ignore' });
   try {
-    await expect.poll(() => listDescendants(lab.pid!).some(isStopped), { timeout: 60_000 }).toBe(true);
+    await expect.poll(() => listDescendants(lab.pid!).some(isPaused), { timeout: 60_000 }).toBe(true);
     const processes = listDescendants(lab.pid!);
     inspect?.(processes);
     lab.kill('SIGKILL');

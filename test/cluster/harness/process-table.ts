@@ -17,7 +17,9 @@ export function statOf(pid: number): string[] {
 
 /** A zombie has exited, and only waits for its new parent to collect it. */
 export const isRunning = (pid: number): boolean => (statOf(pid)[0] ?? 'Z') !== 'Z';
-export const isStopped = (pid: number): boolean => statOf(pid)[0] === 'T';
+/** Whether the lab has paused the process. When strace starts, it briefly stops children of its own. */
+export const isPaused = (pid: number): boolean =>
+  /^\d+ \((?!strace\)).*\) T /.test(readProcessFile(pid, 'stat'));
 export const isTraced = (pid: number): boolean => /^TracerPid:\s+[1-9]/m.test(readProcessFile(pid, 'status'));
 export const parentOf = (pid: number): number => Number(statOf(pid)[1]);
 
