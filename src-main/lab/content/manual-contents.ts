@@ -75,7 +75,7 @@ const PARTS: Readonly<Record<string, Part>> = {
       'json-output': 'The fields that commands print for scripts.',
       'trace-format': 'The tables and events of a trace file.',
       performance: 'The throughput of the lab, and how well its answers match real systems.',
-      changelog: 'What changed since the last release, and the upgrade steps.',
+      changelog: 'The upgrade steps of each version.',
     },
   },
 };

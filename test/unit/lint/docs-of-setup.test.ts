@@ -24,6 +24,11 @@ it('names the shipped Electron version in Limits', () => {
   expect(read('resources/docs/limits.md')).toContain(`built with Electron ${major},`);
 });
 
+it('starts the changelog with the version of the package', () => {
+  const [, newest] = /^## (.+)$/m.exec(read('resources/docs/changelog.md'));
+  expect(newest).toBe(JSON.parse(read('package.json')).version.split('-')[0]);
+});
+
 it('creates the folder for the command before linking it, because a new Mac lacks that folder', () => {
   expect(read('resources/docs/install.md')).toMatch(/^sudo mkdir -p (\S+)\nsudo ln -s .+ \1\/quorum-lab$/m);
 });
