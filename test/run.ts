@@ -1,17 +1,25 @@
 /**
- * The entry point of `npm test`, `npm run test:slow` and `npm run campaign -- full`. Optional arguments select
- * a size, stages or paths. Prints one line per stage, followed by the longest files and the totals.
+ * The entry point of `npm test -- [--suites A,B] [STAGE|PATH…]`. Prints one line per stage, followed by the longest
+ * files and the totals.
  *
  * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
  * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it. `.ci/run` sets
  * `QUORUM_LAB_RESULTS` to a file, through which the summary also covers its earlier commands.
  */
 import { existsSync, rmSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { getErrorMessage } from '../src-main/runtime/error-message.ts';
 import { collectDurations, longestFileLines, storeDurations } from './runner/durations.ts';
 import { FAILURES_FOLDER } from './runner/failures.ts';
-import { planRun } from './runner/plan.ts';
-import { SelectionError, suiteOf, VUE_CHECKS, type Suite } from './runner/selection.ts';
-import { root, runTests, runTools } from './runner/stages.ts';
+import {
+  getDefaultSuites,
+  parseSuites,
+  select,
+  SelectionError,
+  VUE_CHECKS,
+  type Suite,
+} from './runner/selection.ts';
+import { needsBuild, root, runTests, runTools } from './runner/stages.ts';
 import {
   closingLines,
   SKIP_POLICIES,
@@ -29,8 +37,25 @@ function skipPolicy(): SkipPolicy {
   throw new SelectionError(`QUORUM_LAB_MAY_SKIP is "${given}". Use one of: ${SKIP_POLICIES.join(', ')}.`);
 }
 
-async function run(suite: Suite, args: readonly string[], policy: SkipPolicy): Promise<number> {
-  const { checks, tests, note } = planRun(root, suite, args);
+function parseCommandLine(): { suites: Suite[]; args: string[] } {
+  try {
+    const { values, positionals: args } = parseArgs({
+      options: { suites: { type: 'string' } },
+      allowPositionals: true,
+    });
+    return {
+      suites: values.suites === undefined ? getDefaultSuites(args) : parseSuites(values.suites),
+      args,
+    };
+  } catch (cause) {
+    throw new SelectionError(getErrorMessage(cause), { cause });
+  }
+}
+
+async function run(policy: SkipPolicy): Promise<number> {
+  const { suites, args } = parseCommandLine();
+  const { checks, tests } = select(root, suites, args);
+  const isCampaign = suites.includes('campaign');
   const outcomes: Outcome[] = [];
   const record = (outcome: Outcome): void => {
     outcomes.push(outcome);
@@ -39,41 +64,37 @@ async function run(suite: Suite, args: readonly string[], policy: SkipPolicy): P
   };
   const hasFailed = (): boolean => outcomes.some((outcome) => stateOf(outcome, policy) === 'failed');
 
-  if (note) console.log(note);
   if (checks.length > 0) console.log(`Checking ${checks.join(', ')}…`);
   // The tests do not wait for the slow checks, whose errors are printed last.
   const vueChecks = checks.filter((stage) => VUE_CHECKS.includes(stage)).map(runTools);
   const fastChecks = checks.filter((stage) => !VUE_CHECKS.includes(stage));
-  const needsBuild = tests.some(
-    ({ stage, files }) =>
-      suite !== 'quick' || stage !== 'unit' || files.some((file) => suiteOf(file) !== 'quick'),
-  );
-  const tools = needsBuild ? [...fastChecks, 'build' as const] : fastChecks;
+  const tools = tests.some(({ files }) => needsBuild(files)) ? [...fastChecks, 'build' as const] : fastChecks;
   await Promise.all(tools.map((stage) => runTools(stage).then(record)));
   // A campaign can start this script several times, and must keep the failures of every part.
-  if (suite !== 'full') rmSync(FAILURES_FOLDER, { recursive: true, force: true });
-  if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
+  if (!isCampaign) rmSync(FAILURES_FOLDER, { recursive: true, force: true });
+  if (!hasFailed())
+    for (const { stage, files } of tests) record(await runTests(stage, files, { isFullSize: isCampaign }));
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
   for (const check of vueChecks) record(await check);
 
   const durations = collectDurations(outcomes);
   // The campaign runs the same files at another size.
-  if (suite !== 'full') storeDurations(durations);
+  if (!isCampaign) storeDurations(durations);
   const resultsFile = process.env['QUORUM_LAB_RESULTS'];
   const times = resultsFile
-    ? addToWholeRun(resultsFile, { name: [`${suite} suite`, ...args].join(', '), outcomes }, policy)
+    ? addToWholeRun(resultsFile, { name: [...suites, ...args].join(', '), outcomes }, policy)
     : longestFileLines(durations);
   for (const line of times) console.log(line);
   if (hasFailed() && existsSync(FAILURES_FOLDER))
     console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
-  if (note) console.log(note);
+  if (process.argv.length === 2 && !resultsFile)
+    console.log('This is the short check. Before a pull request, run .ci/run.');
   for (const line of closingLines(outcomes, policy, process.getuid?.() === 0)) console.log(line);
   return hasFailed() ? 1 : 0;
 }
 
-const [suite, ...args] = process.argv.slice(2) as [Suite, ...string[]];
 try {
-  process.exitCode = await run(suite, args, skipPolicy());
+  process.exitCode = await run(skipPolicy());
 } catch (error) {
   if (!(error instanceof SelectionError)) throw error;
   console.error(error.message);

@@ -9,7 +9,7 @@ import { TEST_SEED } from './support/seed.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** These files mock modules, so each needs its own module instances. */
-const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
+const mocked = 'test/unit/**/*.mocked*.test.ts';
 /**
  * A cluster under continuous client load uses every CPU, so it would slow down other tests and be slowed down
  * by them.
@@ -32,7 +32,7 @@ const TIMEOUT_MS = 240_000;
 const inProcess = { isolate: false, maxWorkers } as const;
 const onProcesses = { ...natively, pool: 'forks' } as const;
 
-const slowInWindows = 'test/e2e/**/*.{slow,campaign}.test.ts';
+const slowInWindows = 'test/e2e/**/*.{slow,nightly,campaign}.test.ts';
 const inWindows = {
   ...natively,
   globalSetup: 'test/e2e/setup.ts',
@@ -50,7 +50,7 @@ const inWindows = {
  * - `e2e`: real windows over a build, up to three files at a time, each on its own display. `e2e-live` runs one file at a time, and
  *   `e2e-quick` downloads no Electron.
  * - `package`: builds and installs the packages.
- * - `bench`: measures speed and cost. It is in neither suite, because the results mean little on a busy machine.
+ * - `bench`: measures speed and cost. It is in no suite, because the results mean little on a busy machine.
  */
 export default defineConfig({
   root,

@@ -9,6 +9,10 @@ on:
       runner:
         type: string
         default: ubuntu-24.04
+      full:
+        description: Runs .ci/full instead of .ci/run.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -18,31 +22,14 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Together, these jobs do what .ci/run does on one machine.
-  test:
-    name: ${{ matrix.name }}
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - { name: quick suite, script: test, stages: all }
-          - { name: unit and package, script: 'test:slow', stages: unit package }
-          - { name: cluster 1, script: 'test:slow', stages: cluster, shard: 1/2 }
-          - { name: cluster 2, script: 'test:slow', stages: cluster, shard: 2/2 }
-          - { name: e2e 1, script: 'test:slow', stages: e2e, shard: 1/2 }
-          - { name: e2e 2, script: 'test:slow', stages: e2e, shard: 2/2 }
+  linux:
     runs-on: ${{ inputs.runner || 'ubuntu-24.04' }}
-    timeout-minutes: 30
+    timeout-minutes: ${{ inputs.full && 150 || 60 }}
     container:
       # Ubuntu ships Chromium only as a snap, which cannot run in a container.
       image: node:26-bookworm
       # Chromium renders into shared memory, and a container gets only 64 MB by default.
       options: --init --shm-size=1g
-    env:
-      QUORUM_LAB_MAY_SKIP: nothing
-      QUORUM_LAB_SHARD: ${{ matrix.shard }}
-      SCRIPT: ${{ matrix.script }}
-      STAGES: ${{ matrix.stages }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -52,30 +39,28 @@ jobs:
           path: |
             ~/.npm
             ~/.cache/electron
-          key: downloads-${{ matrix.name }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}
-      - if: matrix.script == 'test'
-        uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+          key: downloads-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}
+      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: .cache/checks
           key: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-${{ github.sha }}
           restore-keys: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-
-      - run: .ci/setup
-      - shell: bash
-        run: |
-          read -ra stages <<< "$STAGES"
-          npm run "$SCRIPT" -- "${stages[@]}"
+      - if: ${{ !inputs.full }}
+        run: .ci/run
+      - if: inputs.full
+        run: .ci/full
       - if: failure()
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
-          name: failures of ${{ matrix.name }} on ${{ runner.arch }}
+          name: failures in Debian on ${{ runner.arch }}
           path: test/.results
           include-hidden-files: true
           if-no-files-found: ignore
           overwrite: true
 
-  quick:
-    # A release calls this workflow once per Linux runner, and runs the quick suite in its own packaging jobs.
-    if: ${{ !inputs.runner }}
+  portable:
+    # These tests have run on every push, and a release repeats them in its own packaging jobs.
+    if: ${{ !inputs.full }}
     strategy:
       fail-fast: false
       matrix:
@@ -101,7 +86,7 @@ jobs:
           restore-keys: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-
       - run: npm ci
       - run: npx install-electron
-      - run: npm test -- all
+      - run: npm test -- --suites short,long
       - if: failure()
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:

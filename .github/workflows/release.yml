@@ -43,6 +43,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       runner: ${{ matrix.runner }}
+      full: true
 
   package:
     needs: version
@@ -67,14 +68,14 @@ jobs:
           node-version: 26
       - run: npm ci --no-audit --no-fund
 
-      - name: Run the quick suite in the official Electron
+      - name: Run the short and long suites in the official Electron
         if: runner.os != 'Linux'
         env:
           QUORUM_LAB_MAY_SKIP: platform
           CHROMIUM_EXEC_PATH: none
         run: |
           npx install-electron
-          npm test -- all
+          npm test -- --suites short,long
 
       - name: Install NSIS to build the Windows installer
         if: runner.os == 'Windows'

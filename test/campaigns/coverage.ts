@@ -1,5 +1,5 @@
 /**
- * `npm run campaign -- coverage [PATH…]`: runs the quick unit tests, or those that the paths select, and prints
+ * `npm run campaign -- coverage [PATH…]`: runs the short and long unit tests, or those that the paths select, and prints
  * their line coverage by folder. There is no threshold: the campaign fails only if a test fails.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -19,17 +19,19 @@ const FLAGS = [
   '--coverage.reportOnFailure',
 ];
 
-const files = select(root, 'quick', process.argv.slice(2)).tests.find(({ stage }) => stage === 'unit')?.files;
-if (files === undefined) throw new Error('The arguments select no quick unit test.');
+const files = select(root, ['short', 'long'], process.argv.slice(2)).tests.find(
+  ({ stage }) => stage === 'unit',
+)?.files;
+if (files === undefined) throw new Error('The arguments select no short or long unit test.');
 
 const summaryFile = path.join(root, REPORT, 'coverage-summary.json');
 rmSync(summaryFile, { force: true });
-process.exitCode = (await runTests('unit', files, 'quick', FLAGS)).exitCode;
+process.exitCode = (await runTests('unit', files, { vitestFlags: FLAGS })).exitCode;
 
 if (existsSync(summaryFile)) {
   console.log(formatCoverage(root, JSON.parse(readFileSync(summaryFile, 'utf8'))));
   console.log(
-    '\nOnly quick unit tests and .ts files are counted. Coverage does not see child processes, worker threads or real windows.',
+    '\nOnly short and long unit tests and .ts files are counted. Coverage does not see child processes, worker threads or real windows.',
   );
   console.log(`To see the lines of each file, open ${REPORT}/index.html.`);
 }

@@ -14,6 +14,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { EXHAUSTIVE_RUN } from '../runner/scripts.ts';
 import { TEST_SEED } from '../support/seed.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -22,7 +23,7 @@ const asked = process.argv.slice(3);
 
 /** Runs a test file with the given number of rounds (repetitions), and returns true if it passed. */
 function hold(file: string, times: number): boolean {
-  const { status } = spawnSync(process.execPath, ['test/run.ts', 'full', file], {
+  const { status } = spawnSync(process.execPath, [...EXHAUSTIVE_RUN, file], {
     cwd: root,
     stdio: 'inherit',
     env: { ...process.env, QUORUM_LAB_ROUNDS: String(times) },
@@ -65,7 +66,7 @@ const parts: Readonly<Record<string, () => boolean>> = {
   'kills-together': () => hold('test/cluster/crashes/killed-together.slow.test.ts', 2 * rounds),
   failpoints: () => hold('test/cluster/faults/failpoints.slow.test.ts', Math.ceil(rounds / 2.5)),
   hostile: () => hold('test/cluster/hostile/hostile.slow.test.ts', 1),
-  'power-loss': () => hold('test/unit/node/power-loss.test.ts', 20 * rounds),
+  'power-loss': () => hold('test/unit/node/power-loss.long.test.ts', 20 * rounds),
   commands: () => {
     const moments = String(Math.ceil(rounds / 5));
     const file = path.join(root, 'test/campaigns/ended-commands.ts');

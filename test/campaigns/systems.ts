@@ -7,6 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { EXHAUSTIVE_RUN } from '../runner/scripts.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -23,7 +24,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
 const failed = (positionals.length > 0 ? positionals : ['etcd', 'consul', 'nomad']).filter((named) => {
   const [system = '', file] = named.split('=');
   const tests = (TESTS[system] ?? [system]).map((name) => `test/cluster/systems/${name}.campaign.test.ts`);
-  const { status } = spawnSync(process.execPath, ['test/run.ts', 'full', ...tests], {
+  const { status } = spawnSync(process.execPath, [...EXHAUSTIVE_RUN, ...tests], {
     cwd: path.resolve(import.meta.dirname, '../..'),
     stdio: 'inherit',
     env: {

@@ -55,17 +55,14 @@ async function installAndBuild(lab: WindowsClone): Promise<void> {
 
 async function runQuickTests(lab: WindowsClone): Promise<void> {
   for (const stage of ['types', 'lint', 'unit', 'cluster']) {
-    const { code, stdout, stderr } = await lab.run('test/run.ts', 'quick', 'all', stage);
+    const { code, stdout, stderr } = await lab.run('test/run.ts', '--suites=short,long', stage);
     if (code !== 0) console.log(stdout, stderr);
-    reportCheck(
-      `npm test -- all: ${stdout.split('\n').findLast((line) => line.startsWith(stage))}`,
-      code === 0,
-    );
+    reportCheck(`npm test: ${stdout.split('\n').findLast((line) => line.startsWith(stage))}`, code === 0);
   }
 }
 
 async function saveFromTwoLabs(lab: WindowsClone): Promise<void> {
-  await lab.succeed('test/run.ts', 'slow', 'test/unit/lab/documents/two-labs.slow.test.ts');
+  await lab.succeed('test/run.ts', 'test/unit/lab/documents/two-labs.slow.test.ts');
   console.log('The test of two labs that save one file passed.');
 }
 

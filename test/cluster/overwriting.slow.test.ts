@@ -263,6 +263,13 @@ it('draws one figure in both formats, but does not give one of them the data of 
   expect(existsSync(path.join(other, 'm.pdf'))).toBe(false);
 });
 
+it('never overwrites a file with a starter', async () => {
+  const file = path.join(createFolder(), 'mine.py');
+  writeFileSync(file, 'my work');
+  expect(await callCli('starter', 'python', file)).toMatchObject({ code: 2 });
+  expect(readFileSync(file, 'utf8')).toBe('my work');
+});
+
 it('resumes what-if with more trials in the same folder', async () => {
   const cwd = createFolder();
   for (const trials of [6, 7, 8])

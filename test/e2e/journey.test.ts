@@ -1,5 +1,5 @@
 /**
- * The only UI test in the quick suite. `keyboard-journey.slow.test.ts` runs the same workflow with the
+ * The only UI test in the short check. `keyboard-journey.slow.test.ts` runs the same workflow with the
  * keyboard.
  */
 import { expect, it } from 'vitest';

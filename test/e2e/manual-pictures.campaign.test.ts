@@ -1,6 +1,6 @@
 /**
  * Takes the manual's screenshots in the real window. Only `npm run rewrite -- pictures` writes the image files; the
- * full test campaign just checks that the views still open. Writing them needs Debian's `pngquant`.
+ * exhaustive campaign just checks that the views still open. Writing them needs Debian's `pngquant`.
  */
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';

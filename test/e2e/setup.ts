@@ -21,7 +21,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
   const runtime = isQuick ? await installedRuntime() : await provisionRuntime(say);
 
   // Each test file that runs in parallel gets its own X display, because windows on one display steal the
-  // focus from each other. The quick suite has only one window, which can also open on the user's desktop.
+  // focus from each other. The short check has only one window, which can also open on the user's desktop.
   const displays = await Promise.all(Array.from({ length: isQuick ? 1 : FILES_AT_ONCE }, startDisplay));
   const hasDesktop = isQuick && checkDisplay(localSystemInfo) === undefined;
   const noDisplay = hasDesktop ? undefined : displays.find((display) => !display.available);

@@ -1,4 +1,5 @@
 /** The names of `npm run campaign` and `npm run rewrite`. The comment at the top of each file describes its arguments. */
+import { SUITES } from './selection.ts';
 
 interface Script {
   /** One line for the list of names. */
@@ -14,14 +15,17 @@ type Scripts = Readonly<Record<string, Script>>;
 
 const LAB = 'src-main/cli/main.ts';
 
+/** The script and arguments that run every suite, with all seeds, engines and hosts. */
+export const EXHAUSTIVE_RUN = ['test/run.ts', '--suites', SUITES.join()] as const;
+
 const CAMPAIGNS: Scripts = {
-  full: {
+  exhaustive: {
     summary: 'runs every test with all seeds, engines and hosts; accepts stages and paths',
-    run: ['test/run.ts', 'full'],
+    run: EXHAUSTIVE_RUN,
     isSeeded: true,
   },
   coverage: {
-    summary: 'prints the line coverage of the quick unit tests by folder; accepts paths',
+    summary: 'prints the line coverage of the short and long unit tests by folder; accepts paths',
     run: ['test/campaigns/coverage.ts'],
   },
   kills: {
@@ -177,7 +181,7 @@ const CAMPAIGNS: Scripts = {
   },
   screenshots: {
     summary: 'runs the window tests, and saves screenshots in test/.results/screenshots',
-    run: ['test/run.ts', 'full', 'e2e'],
+    run: [...EXHAUSTIVE_RUN, 'e2e'],
     env: { QUORUM_LAB_PICTURES: 'screenshots' },
   },
   slurm: {
@@ -204,14 +208,14 @@ const REWRITES: Scripts = {
   schemas: { summary: 'regenerates the JSON Schemas in resources/schemas', run: ['test/golden/schemas.ts'] },
   pictures: {
     summary: 'regenerates the screenshots of the manual',
-    run: ['test/run.ts', 'full', 'test/e2e/manual-pictures.campaign.test.ts'],
+    run: [...EXHAUSTIVE_RUN, 'test/e2e/manual-pictures.campaign.test.ts'],
     env: { QUORUM_LAB_PICTURES: 'manual' },
   },
   sample: { summary: 'records the sample run again, on real processes', run: ['test/golden/sample.ts'] },
   incident: { summary: 'imports the sample incident again', run: ['test/golden/sample-incident.ts'] },
   tour: { summary: 'records the runs of the tour again, on real processes', run: ['test/golden/tour.ts'] },
   twins: {
-    summary: 'records the real runs that the twins read in the slow suite again; needs etcd',
+    summary: 'records the real runs that the test of the twins reads again; needs etcd',
     run: ['test/twins/record-stored-runs.ts'],
   },
   calibration: {
@@ -224,7 +228,7 @@ const REWRITES: Scripts = {
   },
   openings: {
     summary: 'regenerates the opening lines of the shipped scenarios; review the diff',
-    run: ['test/run.ts', 'slow', 'test/unit/report/opening-lines.slow.test.ts'],
+    run: ['test/run.ts', 'test/unit/report/opening-lines.nightly.test.ts'],
     env: { QUORUM_LAB_REWRITE: 'openings' },
   },
   release: {

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { isBuildUpToDate } from '../../src-main/desktop/launcher/build.ts';
 import { runScript, type ScriptResult } from './run-script.ts';
-import type { CheckStage, Suite, TestStage } from './selection.ts';
+import { suiteOf, type CheckStage, type TestStage } from './selection.ts';
 import type { Outcome } from './summary.ts';
 import { emptyTally, type Tally } from './tally.ts';
 
@@ -117,31 +117,37 @@ export async function runTools(stage: ToolStage): Promise<Outcome> {
   return toOutcome(stage, startMs, results);
 }
 
-/** Runs test files of one stage. All but the quick unit tests need a current build. */
+/** Whether any of the test files needs a current build. Only the short and long unit tests do not. */
+export function needsBuild(files: readonly string[]): boolean {
+  return files.some((file) => !file.startsWith('test/unit/') || !['short', 'long'].includes(suiteOf(file)));
+}
+
+interface TestOptions {
+  /** Runs all seeds, engines and hosts instead of a sample. */
+  readonly isFullSize?: boolean;
+  readonly vitestFlags?: readonly string[];
+}
+
+/** Runs test files of one stage. */
 export async function runTests(
   stage: TestStage,
   files: readonly string[],
-  suite: Suite,
-  vitestFlags: readonly string[] = [],
+  { isFullSize = false, vitestFlags = [] }: TestOptions,
 ): Promise<Outcome> {
   const startMs = performance.now();
-  const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
+  const tallyFile = path.join(root, 'test/.results', `${stage}.json`);
   mkdirSync(path.dirname(tallyFile), { recursive: true });
   rmSync(tallyFile, { force: true });
-  // The workflow splits a stage among several machines, as in `1/2`.
-  const shard = process.env['QUORUM_LAB_SHARD'];
-  const flags = [...vitestFlags, ...(shard ? [`--shard=${shard}`] : [])];
   const scratch = mkdtempSync(path.join(tmpdir(), 'ql-'));
   const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
-  const usesBuild =
-    stage === 'cluster' || (stage === 'unit' && (suite !== 'quick' || (await isBuildUpToDate(root))));
+  const usesBuild = stage === 'cluster' || (stage === 'unit' && (await isBuildUpToDate(root)));
   const result = await runCommand(
-    [...vitestCommand('run', stage, files), ...flags, ...reporters],
+    [...vitestCommand('run', stage, files), ...vitestFlags, ...reporters],
     'inherit',
     {
       QUORUM_LAB_TALLY: tallyFile,
       QUORUM_LAB_TEST_SCRATCH: scratch,
-      ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
+      ...(isFullSize ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
       // Start child processes from the build, which takes half as long as starting them from the sources.
       ...(usesBuild ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') } : {}),
     },

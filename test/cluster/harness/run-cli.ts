@@ -5,7 +5,7 @@ import path from 'node:path';
 export const root = path.resolve(import.meta.dirname, '../../..');
 /**
  * Use the built CLI if there is one, because it starts in half the time and these tests need the build
- * anyway. `test/unit/cli/from-sources.test.ts` runs the CLI from source.
+ * anyway. `test/unit/cli/from-sources.long.test.ts` runs the CLI from source.
  */
 const built = process.env['QUORUM_LAB_CHILDREN'];
 export const cli = built ? path.join(built, 'cli.js') : path.join(root, 'src-main/cli/main.ts');

@@ -48,7 +48,7 @@ describe('an exercise on real processes', () => {
     }
   });
 
-  // Runs only in the full test campaign, because the verification of each bundled exercise already covers
+  // Runs only in the exhaustive campaign, because the verification of each bundled exercise already covers
   // this case in the simulation.
   itInCampaign('is not solved by doing nothing, and every objective gives a reason', async () => {
     const { code, said } = await json<AttemptGrade>(

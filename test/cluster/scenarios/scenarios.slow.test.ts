@@ -16,7 +16,7 @@ afterAll(() => folder.remove());
 const ELSEWHERE = ['leader-crash', 'membership', ...HEAVY];
 /**
  * The scenarios in the regular suite. Together they cover held messages, partitions and restarts.
- * `examples-in-docs.slow.test.ts` covers the nemesis (random fault injection).
+ * `examples-in-docs.nightly.test.ts` covers the nemesis (random fault injection).
  */
 const SAMPLE = ['figure-8', 'partition-and-heal'];
 

@@ -71,7 +71,7 @@ describe('an experiment in shards', () => {
   });
 });
 
-// Runs only in the full test campaign, because the test above also runs and merges shards.
+// Runs only in the exhaustive campaign, because the test above also runs and merges shards.
 if (isFullSize)
   describe('the recipe for many machines', () => {
     it('runs as written in the manual', async (context) => {

@@ -17,7 +17,7 @@ export function inEveryWindow(title: string, body: (open: Open, kind: WindowKind
 
 /**
  * Runs tests of behaviour that is the same in the desktop app and a browser. The regular suites use the
- * desktop app if it is available, and otherwise a browser. The full test campaign uses both.
+ * desktop app if it is available, and otherwise a browser. The exhaustive campaign uses both.
  */
 export function inAnyWindow(title: string, body: (open: Open, kind: WindowKind) => void): void {
   if (isFullSize) inEveryWindow(title, body);

@@ -1,6 +1,6 @@
 /**
  * Records the built-in leader-crash scenario, once for all test files that need it. The suite simulates it, so that
- * its tests always see the same trace. The full campaign uses real processes.
+ * its tests always see the same trace. The exhaustive campaign uses real processes.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';

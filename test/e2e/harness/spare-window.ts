@@ -1,7 +1,7 @@
 /**
  * Passes the desktop app from one test to the next, because starting it costs more CPU time than most tests. The
  * next test gets a new page and a lab without runs or settings. An app that has stored anything else is closed instead, and the
- * full campaign starts a new app for every test.
+ * exhaustive campaign starts a new app for every test.
  */
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { select } from '../../runner/selection.ts';
+import { SCRIPTS } from '../../runner/scripts.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const folder = path.join(root, '.github/workflows');
@@ -27,6 +27,7 @@ const Step = z.object({
 const Job = z.object({
   needs: z.union([z.string(), z.array(z.string())]).optional(),
   uses: z.string().optional(),
+  with: z.record(z.string(), z.unknown()).optional(),
   steps: z.array(Step).default([]),
 });
 const Workflow = z.object({
@@ -46,7 +47,8 @@ const release = workflows.find(({ name }) => name === 'release.yml');
 describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scripts }) => {
   it('has syntactically valid scripts with no interpolated expressions', (context) => {
     if (process.platform === 'win32') context.skip('Windows has no bash of its own');
-    expect(scripts.length).toBeGreaterThan(0);
+    // A workflow without scripts must call one that has them.
+    expect(scripts.length + Object.values(jobs).filter(({ uses }) => uses).length).toBeGreaterThan(0);
     for (const script of scripts) {
       const { status, stderr } = spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' });
       expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -73,25 +75,40 @@ describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scri
   });
 });
 
-it('the parallel jobs run every stage of the slow suite, with all its shards', () => {
-  const { include } = parse(readFileSync(path.join(folder, 'ci.yml'), 'utf8')).jobs.test.strategy.matrix;
-  expect(include.filter(({ script, stages }) => script === 'test' && stages === 'all')).toHaveLength(1);
-  for (const { stage } of select(root, 'slow', []).tests) {
-    const shards = include
-      .filter(({ script, stages }) => script === 'test:slow' && stages.split(' ').includes(stage))
-      .map(({ shard = '1/1' }) => shard);
-    expect(shards, stage).not.toEqual([]);
-    expect(shards, stage).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
-  }
+it('a pull request runs the gate, and the nightly workflow and a release run everything', () => {
+  const named = (file) => workflows.find(({ name }) => name === file);
+  const { on, jobs } = named('ci.yml');
+  expect(on).toHaveProperty('pull_request');
+  expect(jobs.linux.steps.filter(({ run }) => run)).toEqual([
+    { if: '${{ !inputs.full }}', run: '.ci/run' },
+    { if: 'inputs.full', run: '.ci/full' },
+  ]);
+  const fullRun = { uses: './.github/workflows/ci.yml', with: { full: true } };
+  expect(named('nightly.yml')).toMatchObject({
+    on: { schedule: [{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/) }] },
+    jobs: { test: fullRun },
+  });
+  expect(release.jobs.test).toMatchObject(fullRun);
+  expect(release.jobs.release.needs).toContain('test');
 });
 
-it('the jobs on macOS and Windows run the whole quick suite', () => {
+it('the weekly workflow runs every campaign except those that CONTRIBUTING names', () => {
+  const { campaign } = parse(readFileSync(path.join(folder, 'campaigns.yml'), 'utf8')).jobs.campaign.strategy
+    .matrix;
+  const scheduled = new Set(campaign.map((words) => words.split(' ')[0]));
+  const guide = readFileSync(path.join(root, '.github/CONTRIBUTING.md'), 'utf8');
+  const [, exceptions] = /runs every campaign\s+except([^.]+)\./.exec(guide);
+  const named = [...exceptions.matchAll(/`(\w+)`/g)].map(([, name]) => name);
+  expect([...scheduled, ...named].sort()).toEqual(Object.keys(SCRIPTS.campaign).sort());
+});
+
+it('the jobs on macOS and Windows run the short and long suites', () => {
   const calls = workflows.flatMap(({ name, scripts }) =>
     (scripts.join('\n').match(/^npm test.*/gm) ?? []).map((call) => [name, call]),
   );
   expect(calls).toEqual([
-    ['ci.yml', 'npm test -- all'],
-    ['release.yml', 'npm test -- all'],
+    ['ci.yml', 'npm test -- --suites short,long'],
+    ['release.yml', 'npm test -- --suites short,long'],
   ]);
 });
 

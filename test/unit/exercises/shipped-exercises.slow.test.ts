@@ -17,7 +17,7 @@ describe('shipped exercises', () => {
       // Each seed selects a different bug.
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
       // Verification includes a run in which the student does nothing. That run lasts twice `minutes` and
-      // dominates the test time, so only the full test campaign uses the real duration.
+      // dominates the test time, so only the exhaustive campaign uses the real duration.
       const minutes = sized(2, exercise.minutes);
       const { problems, solution, bonus, decoys } = await verifyExercise({ ...exercise, minutes }, seeds);
       expect(problems).toEqual([]);

@@ -2,12 +2,11 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { INDIRECT_LOADS } from '../../runner/dependents.ts';
-import { ALONE, HEAVY, LONGEST, SMOKE_TESTS } from '../../runner/named-files.ts';
+import { ALONE, LONGEST } from '../../runner/named-files.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 
 it('names only test files that exist', () => {
-  const files = [...ALONE, ...LONGEST, ...HEAVY, ...SMOKE_TESTS, ...Object.keys(INDIRECT_LOADS)];
+  const files = [...ALONE, ...LONGEST];
   expect(files.filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
 });

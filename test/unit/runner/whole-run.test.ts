@@ -15,14 +15,14 @@ const outcome = (stage, exitCode, seconds, durations?) => ({
 
 it('lists the stages and the longest files of all commands so far, including a stage that failed', () => {
   const quick = [outcome('lint', 0, 2), outcome('unit', 0, 9, { a: 1, b: 7 })];
-  addToWholeRun(file, { name: 'quick suite', outcomes: quick }, 'nothing');
+  addToWholeRun(file, { name: 'short', outcomes: quick }, 'nothing');
   const slow = [outcome('e2e', 1, 5, { c: 4 })];
-  expect(addToWholeRun(file, { name: 'slow suite', outcomes: slow }, 'nothing')).toEqual([
+  expect(addToWholeRun(file, { name: 'long, slow', outcomes: slow }, 'nothing')).toEqual([
     'Stages of the whole run:',
-    '  quick suite',
+    '  short',
     '    lint      passed   2.0 s',
     '    unit      passed   9.0 s  1 passed, 0 failed, 0 skipped',
-    '  slow suite',
+    '  long, slow',
     '    e2e       failed   5.0 s  1 passed, 0 failed, 0 skipped',
     'Longest files:',
     '    7.0 s  b',

@@ -37,7 +37,7 @@ const shipped = [
   return hasWorkload && canSimulate(scenario) && scenario.cluster.groups === undefined;
 });
 
-// `fork-comparison.slow.test.ts` covers both ways of repeating in the regular suites.
+// `fork-comparison.nightly.test.ts` covers both ways of repeating in the regular suites.
 for (const { name, scenario, text } of shipped)
   it(`repeats every fault of ${name}, and Compare names the timeouts`, async () => {
     const plan = planScenarioRun(scenario, { text, seed: 1 });

@@ -1,4 +1,4 @@
-/** Tests the answers about winners and safe entries. `safe-entries.slow.test.ts` compares them with brute force. */
+/** Tests the answers about winners and safe entries. `safe-entries.nightly.test.ts` compares them with brute force. */
 import { expect, it } from 'vitest';
 import {
   describeAssumptions,

@@ -12,7 +12,7 @@ import { recordedCrash } from '../harness/recorded-crash.ts';
 const WAIT_MS = 40_000;
 
 inWindow('browser', 'answering a user’s question', (open) => {
-  // Runs only in the full test campaign, because `timeline.slow.test.ts` already selects an election.
+  // Runs only in the exhaustive campaign, because `timeline.slow.test.ts` already selects an election.
   itInCampaign('why was there no leader for so long?', async () => {
     const { page } = await open({ open: [await recordedCrash(3)] });
     await goTo(page, 'Timeline');
@@ -27,7 +27,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.getByRole('region', { name: 'Rounds' }).waitFor();
   });
 
-  // Runs only in the full test campaign, because `follow.slow.test.ts` already traces a write in a live run.
+  // Runs only in the exhaustive campaign, because `follow.slow.test.ts` already traces a write in a live run.
   itInCampaign('what happened to my write?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: 'Start a cluster' }).click({ timeout: WAIT_MS });
@@ -76,7 +76,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
       .waitFor({ timeout: WAIT_MS });
   });
 
-  // Runs only in the full test campaign, because `checks.slow.test.ts` already covers findings.
+  // Runs only in the exhaustive campaign, because `checks.slow.test.ts` already covers findings.
   itInCampaign('what did this Raft implementation do wrong?', async () => {
     const broken = await brokenTrace();
     onTestFinished(() => rmSync(path.dirname(broken), { recursive: true, force: true }));
@@ -96,7 +96,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
       .waitFor();
   });
 
-  // Runs only in the full test campaign, because `experiments.slow.test.ts` runs the same experiment with fewer trials.
+  // Runs only in the exhaustive campaign, because `experiments.slow.test.ts` runs the same experiment with fewer trials.
   itInCampaign('is 150–300 ms better than 150–155 ms?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: /^Experiments/ }).click();

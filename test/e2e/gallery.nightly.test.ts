@@ -82,7 +82,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
 }
 
 inOneWindow('desktop', 'the gallery', (look) => {
-  // Runs only in the full test campaign, because the browser test below already covers a rejected file.
+  // Runs only in the exhaustive campaign, because the browser test below already covers a rejected file.
   itInCampaign('shows an empty Home, and the reason why a file was rejected', async () => {
     const window = await look();
     await window.page.getByRole('heading', { name: /^Run a real cluster/ }).waitFor({ timeout: WAIT_MS });

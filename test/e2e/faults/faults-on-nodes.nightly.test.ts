@@ -83,7 +83,7 @@ inCluster('process and clock faults', (whole) => {
     await window.heal();
   });
 
-  // Runs only in the full test campaign, because `test/cluster/faults/faults.slow.test.ts` covers these effects and
+  // Runs only in the exhaustive campaign, because `test/cluster/faults/faults.slow.test.ts` covers these effects and
   // the test above covers the fault forms in the UI.
   itInCampaign('clock faults make nodes time out', async () => {
     const window = await whole();

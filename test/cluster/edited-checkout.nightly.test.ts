@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { hashTrialSources, listTrialSources } from '../../src-main/experiments/trials/code-identity.ts';
-import { findLoaded } from '../runner/dependents.ts';
+import { findLoaded } from './harness/loaded-files.ts';
 import { root, runCli, type CliResult } from './harness/run-cli.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-edited-'));

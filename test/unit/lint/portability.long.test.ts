@@ -1,13 +1,13 @@
-/** The quick suite also runs on macOS and Windows, and a release needs it to pass there. */
+/** The short and long suites also run on macOS and Windows, and a release needs them to pass there. */
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { findUnportableCode } from '../../lint/portability.ts';
 import { select } from '../../runner/selection.ts';
 import { writeTree } from '../../support/write-tree.ts';
 
-it('finds no unguarded use of /proc, a shell or SIGSTOP in the quick suite', () => {
+it('finds no unguarded use of /proc, a shell or SIGSTOP in the short and long suites', () => {
   const root = path.resolve(import.meta.dirname, '../../..');
-  const files = select(root, 'quick', []).tests.flatMap(({ files }) => files);
+  const files = select(root, ['short', 'long']).tests.flatMap(({ files }) => files);
   // The examples below are only text.
   const others = files.filter((file) => path.join(root, file) !== import.meta.filename);
   expect(others.length).toBeGreaterThan(100);

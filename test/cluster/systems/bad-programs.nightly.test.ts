@@ -2,44 +2,13 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { killLabWithPausedMember } from '../crashes/killed-lab.ts';
 import { runCli } from '../harness/run-cli.ts';
 import { listFailures, ScenarioFolder } from '../harness/scenario-folder.ts';
+import { bin, PUT_AND_GET, runMisbehaving, writeScenario } from './misbehaving-program.ts';
 
 const folder = new ScenarioFolder();
 afterAll(() => folder.remove());
-
-const bin = (mistake) => [
-  '--bin',
-  process.execPath,
-  path.join(import.meta.dirname, '../programs/misbehaving.mjs'),
-  mistake,
-];
-const PUT_AND_GET =
-  '{ put: { key: x, value: text, node: n1, only: true } }, { get: { key: x, node: n1, only: true } }';
-
-function writeScenario(name, steps) {
-  const cluster = 'cluster: { nodes: 3, profile: workshop, awaitLeader: false }\npatience: 60s';
-  const rest = `steps: [${steps}, { end: run }]\nexpect: [{ noFinding: true }, { gaps: 0 }]`;
-  return folder.write(
-    `${name}.yaml`,
-    `format: quorum-lab/scenario\nversion: 1\ntitle: ${name}\n${cluster}\n${rest}`,
-  );
-}
-
-async function run(mistake, steps = PUT_AND_GET, flags = []) {
-  const { result } = await folder.run(writeScenario(mistake, steps), [...flags, ...bin(mistake)], mistake);
-  const database = openDatabase(folder.trace(mistake), { readonly: true });
-  const query = "SELECT body FROM event WHERE kind IN ('mistake', 'notice', 'process-ready') ORDER BY at_ns";
-  const events = database
-    .prepare(query)
-    .pluck()
-    .all()
-    .map((body) => JSON.parse(body));
-  database.close();
-  const mistakes = new Set(events.filter(({ kind }) => kind === 'mistake').map(({ about }) => about));
-  return { result, events, mistakes: [...mistakes].sort() };
-}
+const run = (...args) => runMisbehaving(folder, ...args);
 
 describe('a program that cannot start', () => {
   it.each([
@@ -50,7 +19,11 @@ describe('a program that cannot start', () => {
     ['no-newline', /wrote a message without a newline/],
     ['no-flush', /wrote nothing to standard output\. Flush standard output/],
   ])('is explained: %s', async (mistake, explanation) => {
-    const { code, stderr } = await runCli('run', writeScenario(mistake, PUT_AND_GET), ...bin(mistake));
+    const { code, stderr } = await runCli(
+      'run',
+      writeScenario(folder, mistake, PUT_AND_GET),
+      ...bin(mistake),
+    );
     expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(explanation) });
     expect(stderr).not.toContain('\u001b');
   });
@@ -126,10 +99,6 @@ describe('a program that misbehaves', () => {
     expect(mistakes).toContain('not-reading');
     expect(result.messages.dropped).toBeGreaterThan(0);
   });
-
-  it('does not outlive a killed lab, and neither do its children and grandchildren', async () => {
-    await expect(killLabWithPausedMember(folder, bin('children'))).resolves.toBeGreaterThan(0);
-  });
 });
 
 it('keeps the digits of large numbers in the lin-kv service, the trace and its exports', async () => {
@@ -158,21 +127,6 @@ it('reaches a node immediately after its start and its restart, but not while it
   const steps = `${get('ok')}, { kill: n1 }, ${get('not ok')}, { restart: n1 }, ${get('ok')}`;
   const { result } = await run('slow-start', steps);
   expect(listFailures(result)).toEqual([]);
-});
-
-it('gives each node a data folder that survives a kill, and none of the lab’s variables', async () => {
-  const disks = path.join(folder.path, 'disks');
-  const steps = `{ kill: n2 }, { restart: n2 }, { wipedDisk: n3 }, { restart: n3 }, ${PUT_AND_GET}`;
-  const { events } = await run('tell-environment', steps, ['--keep-disks', disks]);
-  expect(events.filter(({ about }) => about === 'kept-nothing').map(({ text }) => text.slice(0, 2))).toEqual([
-    'n3',
-  ]);
-  const data = path.join(disks, 'nodes/n2');
-  const environment = JSON.parse(readFileSync(path.join(data, 'environment.json'), 'utf8'));
-  expect(environment).toMatchObject({ cwd: data, QUORUM_LAB_DATA: data, HOME: process.env['HOME'] });
-  expect(Object.keys(environment).filter((name) => /^(QUORUM_LAB|ELECTRON)_/.test(name))).toEqual([
-    'QUORUM_LAB_DATA',
-  ]);
 });
 
 it('ends a stage without waiting for the timeout of a call that the program never answers', async () => {

@@ -8,7 +8,7 @@ describe('the manual', () => {
     expect(sqlIn('measures'), 'npm run rewrite -- docs').toBe(measuresSqlText());
   });
 
-  // The JSON reference needs the compiler, so `json-reference.slow.test.ts` checks it.
+  // The JSON reference needs the compiler, so `json-reference.nightly.test.ts` checks it.
   it.each(pageNames.filter((name) => name !== 'json-output.md'))(
     'has up-to-date generated tables in %s',
     async (name) => {

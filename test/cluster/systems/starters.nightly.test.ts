@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { listStages } from '../../../src-main/scenarios/scenario.ts';
@@ -15,12 +14,6 @@ async function writeStarter(language, name) {
   expect(await callCli('starter', language, file)).toMatchObject({ code: 0 });
   return file;
 }
-
-it('never overwrites a file with a starter', async () => {
-  const file = folder.write('mine.py', 'my work');
-  expect(await callCli('starter', 'python', file)).toMatchObject({ code: 2 });
-  expect(readFileSync(file, 'utf8')).toBe('my work');
-});
 
 it("passes Maelstrom's echo test with the Python starter", async (context) => {
   skipIfMissing(context, missingTools({ python3: 'python3' }));

@@ -1,9 +1,5 @@
-/**
- * Injects each disk fault from the window, by mouse or keyboard. Checks the error that the node reports, and
- * that a node with a bad disk stays out of the cluster.
- */
+/** Tests the commands that add, promote, replace and remove a member, and the alert of a node that refuses to start. */
 import { expect, it } from 'vitest';
-import { itInCampaign } from '../../support/full-size.ts';
 import { inWindow } from '../harness/every-window.ts';
 import { actOnNode } from '../harness/cluster-view.ts';
 import { FaultWindow } from '../harness/fault-window.ts';
@@ -12,85 +8,6 @@ import { inCluster } from '../harness/in-cluster.ts';
 const WAIT_MS = 20_000;
 
 inCluster('disk faults', (whole) => {
-  // Runs only in the full test campaign, because `test/cluster/faults/disk-faults.slow.test.ts` covers these effects
-  // and the next test covers the fault forms in the UI.
-  itInCampaign(
-    'slow a disk, fail an fsync, fill a disk, lose unsynced data, and kill a node during a write',
-    async () => {
-      const window = await whole(8);
-      const { page } = window;
-      const [a = '', b = '', c = '', d = ''] = await window.followers();
-      const status = (node: string) => window.box(node).getAttribute('data-status');
-      const inspector = page.getByRole('complementary', { name: 'Inspector' });
-
-      await window.onNode(a, 'slow-disk', {
-        'extra delay: distribution': 'fixed',
-        'extra delay: milliseconds': '300',
-      });
-      await window.until('a write takes at least 300 ms', async () => {
-        const node = (await window.state()).nodes.find(({ id }) => id === a);
-        return (node?.lastSyncNs ?? 0) >= 300e6 || undefined;
-      });
-
-      await window.onNode(b, 'kill', { at: 'append-after-write' });
-      await expect.poll(() => status(b), { timeout: WAIT_MS }).toBe('killed');
-
-      await window.byKey('failing-sync', 'Alt+Shift+S', [c]);
-      await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('failed');
-      await actOnNode(page, c, 'Details');
-      await inspector
-        .getByText(/a write failed \(EIO.*so it is unknown which data is durable/)
-        .first()
-        .waitFor();
-      await window.heal();
-
-      await window.onNode(d, 'full-disk');
-      await expect.poll(() => status(d), { timeout: WAIT_MS }).toBe('failed');
-      await actOnNode(page, d, 'Details');
-      await inspector
-        .getByText(/full.*Free up space on that disk/)
-        .first()
-        .waitFor();
-
-      await window.onNode(c, 'lying-disk');
-      await page.getByTestId('node-fault').filter({ hasText: 'lying disk' }).waitFor();
-      const lengthBefore = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
-      await window.until('the disk reports unsynced writes as synced', async () => {
-        const node = (await window.state()).nodes.find(({ id }) => id === c);
-        return (node && node.lastIndex > lengthBefore + 20) || undefined;
-      });
-      await window.byKey('power-loss', 'Alt+Shift+P', [c], { 'unsynced data kept': '0' });
-      await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('killed');
-      const diedWith = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
-      const fromNs = await window.now();
-      await page.keyboard.press(c.slice(1));
-      await page.keyboard.press('r');
-      const found = await window.until('the node starts after the power loss', async () => {
-        const { events } = await window.query('events', {
-          fromNs,
-          toNs: await window.now(),
-          limit: 10,
-          filter: { kinds: ['node-started'], sources: [c] },
-        });
-        const [started] = events;
-        return started?.event.kind === 'node-started' ? started.event : undefined;
-      });
-      expect(found.lastIndex).toBeLessThan(diedWith);
-      await window.heal();
-
-      // Transfer leadership, because the current leader believes that the node still has the lost entries. A
-      // new leader probes the node's log again.
-      const [next = ''] = (await window.followers()).filter((node) => node !== c);
-      await window.box(next).click();
-      await page.keyboard.press('m');
-      await expect.poll(() => window.leader(), { timeout: WAIT_MS }).toBe(next);
-      await window.until('the node recovers the entries that it lost', async () => {
-        const node = (await window.state()).nodes.find(({ id }) => id === c);
-        return (node && node.lastIndex >= diedWith) || undefined;
-      });
-    },
-  );
-
   it('a node with a corrupt, stale or wiped disk refuses to start, and rejoins as a learner on a new disk', async () => {
     const window = await whole(8);
     const { page } = window;

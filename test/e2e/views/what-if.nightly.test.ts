@@ -54,7 +54,7 @@ inSharedWindow('desktop', 'What if', (share) => {
   );
 });
 
-// The store's test and `model-run.slow.test.ts` cover the same without hundreds of trials.
+// The store's test and `model-run.nightly.test.ts` cover the same without hundreds of trials.
 if (isFullSize)
   inSharedWindow('browser', 'What if without timers', (share) => {
     it(

@@ -81,7 +81,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await takeScreenshot(window, 'fork-home');
   });
 
-  // Runs only in the full test campaign, because `test/cluster/scenarios/paxos-fork.slow.test.ts` covers these forks
+  // Runs only in the exhaustive campaign, because `test/cluster/scenarios/paxos-fork.slow.test.ts` covers these forks
   // and the test above covers the fork dialog.
   itInCampaign('continues a basic Paxos run, and does not ask for an election timeout', async () => {
     const window = await open();
