@@ -1,4 +1,4 @@
-# Runs the campaigns that need only Debian's packages. `npm run campaign` lists all campaigns.
+# Runs the campaigns every week. CONTRIBUTING.md names those that are left out, and says why.
 name: Campaigns
 
 on:
@@ -19,20 +19,39 @@ jobs:
       fail-fast: false
       matrix:
         campaign:
-          - full
+          - exhaustive
           - coverage
           - kills
           - scenarios
+          - incidents --engines simulation,process,etcd
+          - rules
+          - why
           - soak
           - simulation
           - mutants
-          - twins
-          - rewrites
           - groups
+          - relations
+          - drafts
+          - outages
+          - pairs
+          - slowdowns
+          - loads
+          - questions clauses
+          - elections
+          - paxos
+          - explanations
+          - fates
+          - waterfalls
+          - rewrites
+          - misspellings
+          - twins
           - exercises
           - stages
           - servers etcd
           - causes etcd
+          - verdicts chance
+          - verdicts planner
+          - verdicts etcd
           - remedies
           - systems etcd
     runs-on: ubuntu-24.04
@@ -43,8 +62,8 @@ jobs:
       options: --init --shm-size=1g
     env:
       CAMPAIGN: ${{ matrix.campaign }}
-      # `full` includes the tests of Consul and Nomad, which are not installed.
-      QUORUM_LAB_MAY_SKIP: ${{ matrix.campaign == 'full' && 'anything' || 'nothing' }}
+      # `exhaustive` includes the tests of Consul and Nomad, which are not installed.
+      QUORUM_LAB_MAY_SKIP: ${{ matrix.campaign == 'exhaustive' && 'anything' || 'nothing' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
