@@ -33,14 +33,14 @@ const LINK_FORMS = [
   ['slow-close', 'Alt+w', { delay: '2000' }, { ms: 2000 }],
 ];
 
+/** The faults that wait for a write never take effect, because the cluster has no load. */
 const NODE_FORMS = [
   [
     'kill',
     'mouse',
-    { at: 'append-after-write', 'on occurrence': '2' },
-    { point: 'append-after-write', nth: 2 },
+    { at: 'append-after-write', 'on occurrence': '50' },
+    { point: 'append-after-write', nth: 50 },
   ],
-  ['stop', 'Alt+q', {}, {}],
   ['pause', 'mouse', {}, {}],
   ['cpu-stall', 'mouse', { 'busy for': '10', every: '900' }, { busyMs: 10, everyMs: 900 }],
   ['slow-apply', 'mouse', {}, {}],
@@ -53,11 +53,17 @@ const NODE_FORMS = [
   ['failing-sync', 'Alt+Shift+S', { 'which fsync fails (1 = the next one)': '50' }, { nth: 50 }],
   ['full-disk', 'mouse', { 'bytes left': '900000' }, { bytesLeft: 900_000 }],
   ['lying-disk', 'mouse', {}, {}],
-  ['power-loss', 'Alt+Shift+P', { 'unsynced data kept': '0' }, { kept: 0 }],
+  [
+    'power-loss',
+    'Alt+Shift+P',
+    { 'unsynced data kept': '0', 'after which write (1 = the next one)': '50' },
+    { kept: 0, nth: 50 },
+  ],
 ];
 
-/** Healing does not repair these disks, so each fault gets a node of its own. */
+/** Each of these takes a node down, and healing repairs no disk. They come last, each on a node of its own. */
 const DESTRUCTIVE_FORMS = [
+  ['stop', 'Alt+q', {}, {}, 'n2'],
   ['stale-disk', 'Alt+Shift+C', {}, {}, 'n3'],
   ['bit-rot', 'mouse', { in: 'log', 'seed that selects the bit': '7' }, { file: 'log', seed: 7 }, 'n4'],
   ['wiped-disk', 'Alt+Shift+E', {}, {}, 'n5'],
@@ -75,6 +81,8 @@ async function expectLastInjection(window, command) {
     return events.findLast(({ event }) => event.command.kind === 'inject')?.event.command;
   };
   await expect.poll(findLast).toEqual({ kind: 'inject', ...command });
+  // The next test starts with Heal all, which is disabled until the page shows the fault.
+  if (command.fault.type !== 'clock-step') await window.page.getByTestId('active-faults').waitFor();
 }
 
 async function injectOnNode(window, [type, how, fields, parameters, node = 'n2']) {
@@ -105,7 +113,7 @@ inCluster('the form of a fault', (whole) => {
     await expectLastInjection(window, { fault: { type: 'clog', links: ['n1>n2'] }, forMs: 2500 });
   });
 
-  it('sends the faults that destroy a disk', async () => {
+  it('sends the faults that take a node down', async () => {
     const window = await whole();
     await window.execute({ kind: 'copy-disk', node: 'n3' });
     for (const row of DESTRUCTIVE_FORMS) await injectOnNode(window, row);
