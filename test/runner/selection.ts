@@ -40,6 +40,12 @@ export function parseSuites(list: string): Suite[] {
   });
 }
 
+/** `types` and `lint` include their stage for Vue. */
+const checksOf = (argument: string): CheckStage[] =>
+  Object.values(CHECKS)
+    .flat()
+    .filter((stage) => stage === argument || stage === `vue-${argument}`);
+
 const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
 
 const withSlashes = (file: string): string => file.replaceAll('\\', '/');
@@ -66,18 +72,18 @@ function findTests(root: string, suites: readonly Suite[], argument: string, all
 /**
  * Selects the checks and test files of some suites.
  *
- * @param args Stages, test files and folders, which limit the selection. `types` and `lint` include their stage for Vue.
+ * @param args Stages, test files and folders, which limit the selection.
  * @throws SelectionError if any argument selects nothing
  */
 export function select(root: string, suites: readonly Suite[], args: readonly string[] = []): Selection {
   const all = globSync(`test/{${TEST_STAGES.join()}}/**/*.test.ts`, { cwd: root }).map(withSlashes).sort();
-  const known = suites.flatMap((suite) => CHECKS[suite] ?? []);
-  const checksOf = (argument: string): CheckStage[] =>
-    known.filter((stage) => stage === argument || stage === `vue-${argument}`);
   const places = args.length === 0 ? ['test'] : args.filter((argument) => checksOf(argument).length === 0);
   const files = [...new Set(places.flatMap((place) => findTests(root, suites, place, all)))];
   return {
-    checks: args.length === 0 ? known : [...new Set(args.flatMap(checksOf))],
+    checks:
+      args.length === 0
+        ? suites.flatMap((suite) => CHECKS[suite] ?? [])
+        : [...new Set(args.flatMap(checksOf))],
     tests: TEST_STAGES.map((stage) => ({
       stage,
       files: files.filter((file) => isWithin(file, `test/${stage}`)),

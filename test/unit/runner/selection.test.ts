@@ -38,6 +38,7 @@ it.each([
   ['', ['e2e', 'types', 'package'], ['types', 'vue-types', 'deb', 'journey']],
   ['', ['./test/unit/node/'], ['disk', 'host', 'many']],
   ['', [path.join(root, 'test/package/deb.nightly.test.ts'), 'package'], ['deb']],
+  ['slow', ['lint', 'unit'], ['lint', 'vue-lint', 'many']],
   ['short,slow', ['unit'], ['names', 'host', 'many']],
 ])('selects from the suites "%s" by %j', (suites, args, expected) => {
   expect(selected(suites, args)).toEqual(expected);
