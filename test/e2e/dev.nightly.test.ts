@@ -21,6 +21,9 @@ it('serves the window from source and connects it to a lab', async (context) => 
     const sources: string[] = [];
     page.on('request', (request) => sources.push(new URL(request.url()).pathname));
     await page.goto(server.address);
+    // `goto` returns at the page that exchanges the token. Vite then compiles about 800 modules, which takes
+    // longer than a click may wait on a busy machine, so only the timeout of the test applies here.
+    await page.getByRole('navigation', { name: 'Main', exact: true }).waitFor({ timeout: 0 });
     await openClusterForm(page);
     // The list of profiles comes from the lab.
     await expect
