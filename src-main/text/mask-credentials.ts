@@ -2,9 +2,9 @@
  * Masks the credentials in a line of a server log. The line keeps its syntax, even if it is quoted inside another line.
  * The names and sentences are those that etcd, Consul, Nomad and Vault log.
  */
+import { findClosingQuote, MASK, QUOTE } from './masked-values.ts';
+import { isHarmlessVariable, maskVariables } from './mask-variables.ts';
 import { isRecord } from './records.ts';
-
-const MASK = '***';
 
 /** Matches the end of a credential's name, as in `initial-cluster-token`, `SecretID` or `Unseal Key 1`. */
 const NAME = [
@@ -17,28 +17,21 @@ const NAME = [
   'secret(?:[-_ ]?id)?',
   String.raw`(?:secret|access|api|account|private|ssh|unseal|recovery)[-_ ]?key(?: \d+)?`,
 ].join('|');
-/** Each level of quoting adds backslashes, or doubles the quote in CSV. */
-const QUOTE = String.raw`\\{0,15}(?:"{1,4}|')`;
 /** Matches a name and what separates it from its value. */
 const LABEL = new RegExp(
   [
-    // etcd logs an environment variable in two fields.
-    String.raw`(?:${NAME})${QUOTE}, ?${QUOTE}variable-value${QUOTE}: ?`,
     String.raw`(?:${NAME})(?:${QUOTE})?(?: {0,20}(?:=|\\u003d)|:)[ \t]*\[?(?:(?:bearer|basic) )?`,
     // A flag whose value is the next argument.
     String.raw`(?<![\w-])--?[\w.-]{0,60}(?:${NAME})(?: +|${QUOTE}, ?)(?!(?:${QUOTE})?-)`,
   ].join('|'),
   'gi',
 );
-const OPENING_QUOTE = /(\\*)("+|')/y;
-const NAME_QUOTE = /(\\*)("+)(?=[:,] ?\[?$)/;
+const OPENING_QUOTE = /\\*(?:"+|')/y;
+const NAME_QUOTE = /\\*"+(?=[:,] ?\[?$)/;
 /** Matches what follows an empty value, or the end of a string whose last word is a name. */
 const AFTER_STRING = /^(?:$|[}\]](?:$|[,\s}\]"\\])|, ?\\*"|,\w+$|\s+[\w-]+=|\\+n?")/;
 /** An escaped quote or line break ends the string that holds the line. */
 const BARE_VALUE = /(?:[^\s"\\]|\\[^"\\n]|\\\\(?!\\*"))*/y;
-/** etcd logs an environment variable without quotes, although its value may have spaces. */
-const VARIABLE_VALUE = /(?:[^"\\]|\\[^"\\n]|\\\\(?!\\*"))*/y;
-const VARIABLE_NAME = /\bETCD\w+=$/;
 /** Matches what follows a name that only ends a sentence: another field, or the words of an error. */
 const NOT_A_VALUE = /^(?:[a-z_-]{1,30}=|(?:[A-Z]?[a-z]{1,18}|[A-Z]{2,4})[:,]? \S)/;
 const PORT = /^\d{1,5}(?![\w.])/;
@@ -63,7 +56,8 @@ const HINT =
   /token|jwt|authoriz|credential|pass|pwd|encrypt|secret|[a-z][-_ ]?key|bearer|[^"]@|user[= ]|discovery|eyJ|[sbr]\.\w{20}|hv[sbr]\.|::/i;
 const CREDENTIAL_NAME = new RegExp(`(?:${NAME})$`, 'i');
 
-export function maskCredentials(text: string): string {
+export function maskCredentials(line: string): string {
+  const text = maskVariables(line);
   if (!HINT.test(text)) return text;
   return FORMS.reduce((masked, form) => masked.replace(form, `$1${MASK}`), maskNamedValues(text));
 }
@@ -79,7 +73,11 @@ export function maskCredentialsIn<T>(value: T, found?: (credential: string) => v
   if (!isRecord(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, field]) => {
-      if (typeof field !== 'string' || field === '' || !CREDENTIAL_NAME.test(name))
+      const isSecret =
+        name === 'variable-value'
+          ? !isHarmlessVariable(String(value['variable-name']))
+          : CREDENTIAL_NAME.test(name);
+      if (typeof field !== 'string' || field === '' || !isSecret)
         return [name, maskCredentialsIn(field, found)];
       found?.(field);
       return [name, MASK];
@@ -107,22 +105,15 @@ function maskNamedValues(text: string): string {
 
 type Range = readonly [from: number, to: number];
 
-/** A value that is never closed takes the rest of the line. */
 function findQuotedValue(text: string, at: number, label: string): Range | undefined {
   // In JSON, a value has the same quotes as its name. Otherwise `""` may be an empty value, or one quote in CSV.
   const ofName = NAME_QUOTE.exec(label);
   OPENING_QUOTE.lastIndex = at;
-  const [opening, escapes = '', quotes = ''] = ofName ?? OPENING_QUOTE.exec(text) ?? [];
+  const [opening] = ofName ?? OPENING_QUOTE.exec(text) ?? [];
   if (opening === undefined || !text.startsWith(opening, at)) return undefined;
   const from = at + opening.length;
   if (ofName === null && AFTER_STRING.test(text.slice(from, from + 40))) return [from, from];
-  for (let end = text.indexOf(quotes, from); end >= 0; end = text.indexOf(quotes, end + quotes.length)) {
-    let backslashes = 0;
-    while (text[end - backslashes - 1] === '\\') backslashes++;
-    // Inside the value, a backslash is escaped at every level, and a quote at one more.
-    if (backslashes % (2 * escapes.length + 2) === escapes.length) return [from, end - escapes.length];
-  }
-  return [from, text.length];
+  return [from, findClosingQuote(text, from, opening)];
 }
 
 function findBareValue(text: string, from: number, label: string): Range {
@@ -130,9 +121,8 @@ function findBareValue(text: string, from: number, label: string): Range {
   // A JSON value without quotes is not a text.
   if (/": *\[?$/.test(label) || (label.endsWith(':') && PORT.test(start))) return [from, from];
   if (/[:=]\s+$/.test(label) && NOT_A_VALUE.test(start)) return [from, from];
-  const pattern = VARIABLE_NAME.test(text.slice(Math.max(0, from - 100), from)) ? VARIABLE_VALUE : BARE_VALUE;
-  pattern.lastIndex = from;
-  let to = from + (pattern.exec(text)?.[0].length ?? 0);
+  BARE_VALUE.lastIndex = from;
+  let to = from + (BARE_VALUE.exec(text)?.[0].length ?? 0);
   while (to > from && '])}>,;›'.includes(text.charAt(to - 1))) to--;
   return [from, to];
 }

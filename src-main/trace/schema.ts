@@ -10,7 +10,7 @@ import type { SqliteDatabase } from './sqlite.ts';
 export const APPLICATION_ID = 0x514c6162;
 /** `QLac` in ASCII. It replaces {@link APPLICATION_ID} in a compact trace, which has no indexes. */
 export const COMPACT_APPLICATION_ID = 0x514c6163;
-export const SCHEMA_VERSION = 13;
+export const SCHEMA_VERSION = 14;
 
 /** The statements that create the schema. The reader rejects a trace whose tables differ from them. */
 export const SCHEMA_STATEMENTS: readonly string[] = [

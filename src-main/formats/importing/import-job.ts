@@ -10,7 +10,8 @@ import type { GivenName, NameRequest } from '../model/given-names.ts';
 import { markImported } from '../../trace/coverage-rows.ts';
 import { storeGroupOverview } from '../../trace/group-rows.ts';
 import { convertRun } from '../../trace/migrate/convert-run.ts';
-import { correctStoredLogs, eraseOldLogTexts } from '../../trace/migrate/stored-logs.ts';
+import { withholdFalseDamage } from '../../trace/migrate/false-damage.ts';
+import { eraseOldLogTexts, maskStoredLogs } from '../../trace/migrate/stored-logs.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
@@ -113,18 +114,20 @@ function makeFolder(folder: string): void {
 }
 
 function completeTrace(file: string, { noted, exportVersion }: ImportedRun): void {
-  // Such an export is from a trace before version 13.
-  const isOld = exportVersion !== undefined && exportVersion < 4;
   const database = openDatabase(file);
   try {
     database.transaction(() => {
       for (const { table, row } of noted) insertRow(database, table, row);
-      if (exportVersion !== undefined) markImported(database);
-      if (!isOld) return;
-      convertRun(database);
-      correctStoredLogs(database);
+      if (exportVersion === undefined) return;
+      markImported(database);
+      // Such an export is from a trace before version 13.
+      if (exportVersion < 4) {
+        convertRun(database);
+        withholdFalseDamage(database);
+      }
+      maskStoredLogs(database);
     })();
-    if (isOld) eraseOldLogTexts(database);
+    if (exportVersion !== undefined) eraseOldLogTexts(database);
   } finally {
     database.close();
   }

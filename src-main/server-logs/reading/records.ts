@@ -6,7 +6,7 @@ import { readLines, type NumberedLine } from '../../formats/files/lines.ts';
 import { parseJsonObject } from '../lines/line-formats.ts';
 import { isJsonEnvelope, readJsonEnvelope } from './json-envelope.ts';
 import type { LogRecord } from './log-record.ts';
-import { maskRecord } from './mask-record.ts';
+import { maskRecords } from './mask-records.ts';
 import { joinMultilineValues } from './multiline-values.ts';
 import { readTextRecords } from './text-records.ts';
 import { TEXT_FIELD_NAME } from './unwrap.ts';
@@ -31,8 +31,8 @@ const JOURNAL_FIELD = /^([A-Z_][A-Z0-9_]*)=(.*)$/;
  *
  * @throws ExchangeError if the file cannot be read or is not text.
  */
-export function* readLogRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {
-  for (const record of splitRecords(file, progress)) yield maskRecord(record);
+export function readLogRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {
+  return maskRecords(splitRecords(file, progress));
 }
 
 function* splitRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {

@@ -4,6 +4,7 @@
  * restart, so those warnings become ones that blame no member.
  */
 import type { SqliteDatabase } from '../sqlite.ts';
+import { isFromServerLogs } from './stored-logs.ts';
 
 /** Leaves out the events that verification reports as damaged. */
 const EVENTS = 'SELECT key, source, at_ns, kind, body FROM event WHERE json_valid(body)';
@@ -11,6 +12,7 @@ const isAbout = (kinds: string): string => `kind = 'complaint' AND body ->> '$.a
 const BLAMES = isAbout("'data-mismatch', 'corruption-alarm'");
 
 export function withholdFalseDamage(database: SqliteDatabase): void {
+  if (!isFromServerLogs(database)) return;
   const list = (column: string, condition: string): unknown[] =>
     database.prepare(`SELECT DISTINCT ${column} FROM (${EVENTS}) WHERE ${condition}`).pluck().all();
   const blamed = list('key', BLAMES);

@@ -1,11 +1,12 @@
-/** Migrates a trace from version 12, which had no due times and no history of its notes, and kept old data and credentials as they were recorded. */
-import { getExpectedSchemaObjects, listTableColumns, SCHEMA_STATEMENTS } from '../schema.ts';
+/** Migrates a trace from version 12, which had no due times and no history of its notes, and kept old data as it was recorded. */
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { convertRun } from './convert-run.ts';
-import { correctStoredLogs } from './stored-logs.ts';
+import { withholdFalseDamage } from './false-damage.ts';
+import { SCHEMA_V13 } from './version-13.ts';
 
 /** The schema of versions 9 to 12, exactly as every trace of those versions stores it. */
-export const SCHEMA_V12: readonly string[] = SCHEMA_STATEMENTS.filter(
+export const SCHEMA_V12: readonly string[] = SCHEMA_V13.filter(
   (statement) => !statement.startsWith('CREATE TABLE replaced_note'),
 ).map((statement) =>
   statement
@@ -16,7 +17,7 @@ export const SCHEMA_V12: readonly string[] = SCHEMA_STATEMENTS.filter(
 );
 
 export function migrateFromVersion12(database: SqliteDatabase): void {
-  const schema = getExpectedSchemaObjects();
+  const schema = mapSchemaStatementsByName(SCHEMA_V13);
   // ALTER TABLE would not store the exact statement that the reader expects.
   database.exec(`ALTER TABLE bookmark RENAME TO old_bookmark;
     ${schema.get('bookmark')};
@@ -25,7 +26,8 @@ export function migrateFromVersion12(database: SqliteDatabase): void {
     ${schema.get('replaced_note')};
     ALTER TABLE election RENAME TO old_election;
     ${schema.get('election')};
-    INSERT INTO election SELECT ${listTableColumns()['election']?.join()} FROM old_election;
+    INSERT INTO election SELECT number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns,
+      first_commit_ns, detection_ms, campaign_ms, first_commit_ms, split_votes, candidates, voters, event FROM old_election;
     DROP TABLE old_election;
     ALTER TABLE operation RENAME TO old_operation;
     ${schema.get('operation')};
@@ -34,5 +36,5 @@ export function migrateFromVersion12(database: SqliteDatabase): void {
     ${schema.get('operation_by_invocation')};
     ${schema.get('operation_by_completion')}`);
   convertRun(database);
-  correctStoredLogs(database);
+  withholdFalseDamage(database);
 }

@@ -1,5 +1,5 @@
 /** Migrates a trace from version 8, which had no `outage` table. The next step fills it. */
-import { getExpectedSchemaObjects } from '../schema.ts';
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { SCHEMA_V12 } from './from-12.ts';
 
@@ -9,5 +9,5 @@ export const SCHEMA_V8: readonly string[] = SCHEMA_V12.filter(
 );
 
 export function migrateFromVersion8(database: SqliteDatabase): void {
-  database.exec(getExpectedSchemaObjects().get('outage') ?? '');
+  database.exec(mapSchemaStatementsByName(SCHEMA_V12).get('outage') ?? '');
 }

@@ -11,7 +11,9 @@ import { SCHEMA_V7, migrateFromVersion7 } from './from-7.ts';
 import { SCHEMA_V8, migrateFromVersion8 } from './from-8.ts';
 import { migrateFromVersion11 } from './from-11.ts';
 import { SCHEMA_V12, migrateFromVersion12 } from './from-12.ts';
+import { maskStoredLogs } from './stored-logs.ts';
 import { SCHEMA_V1 } from './version-1.ts';
+import { SCHEMA_V13 } from './version-13.ts';
 
 interface EarlierVersion {
   /** A file's statements must match exactly. */
@@ -34,6 +36,7 @@ const EARLIER_VERSIONS: ReadonlyMap<number, EarlierVersion> = new Map([
   [10, { schema: SCHEMA_V12, step: migrateFromVersion11, to: 12 }],
   [11, { schema: SCHEMA_V12, step: migrateFromVersion11, to: 12 }],
   [12, { schema: SCHEMA_V12, step: migrateFromVersion12, to: 13 }],
+  [13, { schema: SCHEMA_V13, step: maskStoredLogs, to: 14 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
@@ -58,7 +61,7 @@ export function migrateTraceDatabase(database: SqliteDatabase): boolean {
   database
     .transaction(() => {
       // The steps compute rows from the events, so those come first.
-      convertStoredEvents(database);
+      if (version < 13) convertStoredEvents(database);
       for (let next = EARLIER_VERSIONS.get(version); next !== undefined; next = EARLIER_VERSIONS.get(next.to))
         next.step(database);
       database.pragma(`user_version = ${SCHEMA_VERSION}`);

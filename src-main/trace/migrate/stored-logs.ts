@@ -1,21 +1,23 @@
-/** Corrects a run that was imported from server logs before trace version 13, whether it comes from a trace or from an export. */
+/** Masks the credentials of a run that was imported from server logs before trace version 14, whether it comes from a trace or from an export. */
 import { isDeepStrictEqual } from 'node:util';
 import { maskCredentials, maskCredentialsIn } from '../../text/mask-credentials.ts';
+import { hasOpenVariable } from '../../text/mask-variables.ts';
+import { MASK } from '../../text/masked-values.ts';
 import { isRecord } from '../../text/records.ts';
 import { getImportFormat } from '../model/coverage/imported.ts';
+import { readLoggedWarnings } from '../model/logged-warnings.ts';
 import { readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { parseStoredJson } from '../stored-json.ts';
-import { withholdFalseDamage } from './false-damage.ts';
 
 const IS_IMPORT_NOTE = `EXISTS (SELECT 1 FROM run, json_each(run.options, '$.imported.remarks')
   WHERE value IN (note, trim(bookmark.title || ' ' || note)))`;
 
 /** Call it in a transaction, and then call {@link eraseOldLogTexts}. */
-export function correctStoredLogs(database: SqliteDatabase): void {
+export function maskStoredLogs(database: SqliteDatabase): void {
   if (!isFromServerLogs(database)) return;
   maskStoredCredentials(database);
-  withholdFalseDamage(database);
+  maskContinuedValues(database);
 }
 
 /** Rewrites the file, whose unused space still has the unmasked texts. */
@@ -23,7 +25,7 @@ export function eraseOldLogTexts(database: SqliteDatabase): void {
   if (isFromServerLogs(database)) database.exec('VACUUM');
 }
 
-function isFromServerLogs(database: SqliteDatabase): boolean {
+export function isFromServerLogs(database: SqliteDatabase): boolean {
   return getImportFormat(readRunOptions(database)) === 'server-logs';
 }
 
@@ -38,6 +40,26 @@ function maskStoredCredentials(database: SqliteDatabase): void {
     UPDATE fault SET parameters = mask_json(parameters);
     UPDATE finding SET text = mask(text), detail = mask_json(detail);
     UPDATE mark SET text = mask(text)`);
+}
+
+/**
+ * The later lines of a variable's value were stored as samples of lines in no known format. The trace does not show
+ * which samples those are, so all lose their text if a variable was logged in the format that allows such lines.
+ */
+function maskContinuedValues(database: SqliteDatabase): void {
+  const stopped = "FROM event WHERE kind = 'run-stopped' AND json_valid(body)";
+  const [key, json] = (database.prepare(`SELECT key, body -> '$.warnings' ${stopped}`).raw().get() ??
+    []) as unknown[];
+  const { messages = [], lost = [] } = readLoggedWarnings(parseStoredJson(json)) ?? {};
+  if (!messages.some(({ samples }) => samples.some(({ text }) => hasOpenVariable(text)))) return;
+  const masked = lost.map((lines) =>
+    lines.reason === 'unformatted'
+      ? { ...lines, samples: lines.samples.map((sample) => ({ ...sample, text: MASK })) }
+      : lines,
+  );
+  database
+    .prepare("UPDATE event SET body = json_set(body, '$.warnings.lost', json(?)) WHERE key = ?")
+    .run(JSON.stringify(masked), key);
 }
 
 function maskJson(json: unknown): unknown {

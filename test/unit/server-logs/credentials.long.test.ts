@@ -6,7 +6,7 @@ import { migrateTraceFile } from '../../../src-main/trace/migrate/migrate-file.t
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { findMarkers } from '../exchange/redaction-markers.ts';
 import { diagnose } from '../report/report-helpers.ts';
-import { PLANTED_LOGS } from './planted-credentials.ts';
+import { PLANTED_LOGS, PLANTED_VARIABLES } from './planted-credentials.ts';
 import { WRAPPERS } from './wrappers.ts';
 
 const GOLDEN = path.resolve(import.meta.dirname, '../../golden/traces');
@@ -27,7 +27,7 @@ it.each(Object.entries(PLANTED_LOGS))('a trace has no credential from a log of %
 });
 
 it.each(WRAPPERS)('a trace has no credential from lines in $name', async ({ wrap }) => {
-  for (const lines of [PLANTED_LOGS.etcd, PLANTED_LOGS.Consul]) {
+  for (const lines of [PLANTED_LOGS.etcd, PLANTED_LOGS.Consul, PLANTED_VARIABLES]) {
     const written = lines.map((text, at) => ({ text, host: 'ada', atMs: Date.UTC(2026, 4, 1, 10, 0, at) }));
     expectMasked(await importText(wrap(written, 0)));
   }
@@ -36,6 +36,12 @@ it.each(WRAPPERS)('a trace has no credential from lines in $name', async ({ wrap
 it('a trace has no credential from a column of its own', async () => {
   const rows = ['time,message,token', '2026-05-01T10:00:01Z,a1 became follower at term 2,zqxjcolumn'];
   expectMasked(await importText(`${rows.join('\n')}\n`));
+});
+
+it('reads the crash that follows a variable', async () => {
+  const file = await importText(`${PLANTED_VARIABLES.slice(0, 6).join('\n')}\npanic: freepages: failed\n`);
+  expectMasked(file);
+  expect(readFileSync(file, 'latin1')).toContain('panic: freepages');
 });
 
 describe('what an earlier release imported', () => {
@@ -52,6 +58,19 @@ describe('what an earlier release imported', () => {
     const fresh = await describeRun(await importText(`${PLANTED_LOGS.etcd.join('\n')}\n`));
     // What a user wrote is not from the logs.
     expect(await describeRun(file)).toEqual({ ...fresh, notes: ['We changed it to password=mine'] });
+  });
+
+  it('loses the values of its variables, also in its export, and keeps its diagnosis', async () => {
+    const file = await folder.unpacked(`${GOLDEN}/v13-variables.qlab.gz`);
+    expect(findMarkers(readFileSync(file, 'latin1'))).toHaveLength(10);
+    migrateTraceFile(file);
+    const fresh = await describeRun(await importText(`${PLANTED_VARIABLES.join('\n')}\n`));
+    expect(fresh.rows).toHaveLength(1);
+    const exported = (await folder.imported(`${GOLDEN}/export-v4-variables.ndjson`)).out;
+    for (const stored of [file, exported, await folder.unpacked(`${GOLDEN}/v14.qlab.gz`)]) {
+      expectMasked(stored);
+      expect(await describeRun(stored)).toEqual(fresh);
+    }
   });
 
   it('is exported without them, although the external file keeps its version', async () => {

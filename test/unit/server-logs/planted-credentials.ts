@@ -101,3 +101,22 @@ export const PLANTED_LOGS = {
     `${HOUR}:02.000Z WARN raft::raft: rejected, api_key: zqxj4711, raft_id: 1`,
   ],
 };
+
+/** The variables that etcd echoes, in both of its formats. Two of the values have line breaks. */
+export const PLANTED_VARIABLES = [
+  '2026-05-01 10:00:00.000100 I | pkg/flags: recognized and used environment variable ETCD_NAME=ada',
+  '2026-05-01 10:00:00.000200 W | pkg/flags: unrecognized environment variable ETCD_USER=root:zqxjuser',
+  String.raw`2026-05-01 10:00:00.000300 W | pkg/flags: unrecognized environment variable ETCD_S3_BACKUP=zqxjone "zqxjtwo" \zqxjthree`,
+  '2026-05-01 10:00:00.000400 W | pkg/flags: unrecognized environment variable ETCD_SIGNER=zqxjfirst',
+  'zqxjsecond',
+  'zqxjthird',
+  quote({
+    level: 'warn',
+    ts: `${HOUR}:00.001Z`,
+    caller: 'flags/flag.go:93',
+    msg: 'unrecognized environment variable',
+    'environment-variable': 'ETCD_ENCRYPTION_KEY=zqxjkey "zqxjquoted"\nzqxjline',
+  }),
+  `2026-05-01 10:00:01.000000 I | raft: ${FOLLOWS}`,
+  '2026-05-01 10:00:02.000000 W | wal: sync duration of 1.5s, expected less than 1s',
+];

@@ -29,6 +29,30 @@ const MASKED = [
     '{"variable-name":"ETCD_DISCOVERY_PASSWORD","variable-value":"***"}',
   ],
   ['{"environment-variable":"ETCD_ROOT_PASSWORD=a b"}', '{"environment-variable":"ETCD_ROOT_PASSWORD=***"}'],
+  ['unrecognized environment variable ETCD_USER=root:a b', 'unrecognized environment variable ETCD_USER=***'],
+  [
+    'unrecognized environment variable ETCD_my.key-1=abc',
+    'unrecognized environment variable ETCD_my.key-1=***',
+  ],
+  [
+    '{"environment-variable":"ETCD_S3=a b","next":"kept"}',
+    '{"environment-variable":"ETCD_S3=***","next":"kept"}',
+  ],
+  [
+    '["unknown"] [environment-variable="PD_S3=a b"] [n=1]',
+    '["unknown"] [environment-variable="PD_S3=***"] [n=1]',
+  ],
+  [
+    '{"variable-name":"ETCD_DISCOVERY","variable-value":"abc","n":1}',
+    '{"variable-name":"ETCD_DISCOVERY","variable-value":"***","n":1}',
+  ],
+  ['variable-value=abc variable-name=ETCD_X', 'variable-value=*** variable-name=ETCD_X'],
+  ['Invalid environment assignment, ignoring: key=a b', 'Invalid environment assignment, ignoring: key=***'],
+  ['+ export LICENCE=a b', '+ export LICENCE=***'],
+  ['LICENCE=a b', 'LICENCE=***'],
+  ['{"Env":["A_B=c d","VAULT_X=e"],"n":1}', '{"Env":["A_B=***","VAULT_X=***"],"n":1}'],
+  ['10:00:00 env A_B=c C_D="e f" consul agent', '10:00:00 env A_B=*** C_D="***" consul agent'],
+  ['ETCD_INITIAL_CLUSTER=a=https://ada:abc@a:2380', 'ETCD_INITIAL_CLUSTER=a=https://***@a:2380'],
   ['a=https://ada:p@ss@a:2380,b=https://b:2380', 'a=https://***@a:2380,b=https://b:2380'],
   ['postgres://ada:a/b,c@db:5432/x', 'postgres://***@db:5432/x'],
   ['dial ada:abc@tcp(db:3306)/x', 'dial ***@tcp(db:3306)/x'],
@@ -37,6 +61,12 @@ const MASKED = [
 ];
 
 const KEPT = [
+  'recognized and used environment variable ETCD_ELECTION_TIMEOUT=5000',
+  '{"variable-name":"ETCD_DATA_DIR","variable-value":"/data"}',
+  '{"environment-variable":"ETCD_EMPTY=","next":"kept"}',
+  'conflicting environment variable "ETCD_NAME" is shadowed by corresponding command-line flag',
+  'host=a CONTAINER_NAME=etcd-1 2026-05-01 10:00:00.000000 I | raft: a1 became leader at term 2',
+  'certificate CN=etcd,O=lab is not trusted',
   'failed to persist token: leadership lost while committing log',
   'failed to resolve token: error="No cluster leader"',
   'failed to look up token: ACL not found',
@@ -79,5 +109,23 @@ it('masks a quoted password of any characters', () => {
     const write = (value) => JSON.stringify({ msg: 'failed', password: value, next: 'kept' });
     for (const quote of QUOTINGS)
       expect(maskCredentials(quote(write(password))), password).toBe(quote(write('***')));
+  }
+});
+
+it('masks a variable of any characters', () => {
+  const random = new Random(TEST_SEED);
+  const forms = [
+    (value) => `10:00:00 W | pkg/flags: unrecognized environment variable ETCD_X=${value}`,
+    (value) => JSON.stringify({ 'environment-variable': `ETCD_X=${value}`, next: 'kept' }),
+    (value) => JSON.stringify({ 'variable-name': 'ETCD_X', 'variable-value': value, next: 'kept' }),
+  ];
+  for (let count = 0; count < 1_000; count++) {
+    const characters = Array.from({ length: random.integer(0, 12) }, () =>
+      random.pick([...`ab1 ,:=@{}[]'"\\/é`]),
+    );
+    const value = `${characters.join('')}z`;
+    for (const write of forms)
+      for (const quote of QUOTINGS)
+        expect(maskCredentials(quote(write(value))), value).toBe(quote(write('***')));
   }
 });

@@ -1,0 +1,23 @@
+/** What the masks of a log line share: their replacement, and the search for the end of a quoted value. */
+
+export const MASK = '***';
+
+/** Matches a quote at any depth. Each level of quoting adds backslashes, or doubles the quote in CSV. */
+export const QUOTE = String.raw`\\{0,15}(?:"{1,4}|')`;
+
+/**
+ * Returns the position at which a quoted value ends. A value that is never closed takes the rest of the line.
+ *
+ * @param opening The quote that opened the value, with its backslashes.
+ */
+export function findClosingQuote(text: string, from: number, opening: string): number {
+  const escapes = opening.lastIndexOf('\\') + 1;
+  const quotes = opening.slice(escapes);
+  for (let end = text.indexOf(quotes, from); end >= 0; end = text.indexOf(quotes, end + quotes.length)) {
+    let backslashes = 0;
+    while (text[end - backslashes - 1] === '\\') backslashes++;
+    // Inside the value, a backslash is escaped at every level, and a quote at one more.
+    if (backslashes % (2 * escapes + 2) === escapes) return end - escapes;
+  }
+  return text.length;
+}
