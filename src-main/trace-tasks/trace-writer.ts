@@ -3,8 +3,7 @@ import type { BookmarkChange, NewFinding } from '../trace/model/queries/rows.ts'
 import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
 import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
-
-const WRITE_MS_MAX = 10_000;
+import { getMigrationLimits } from './migration.ts';
 
 /**
  * Writes a bookmark change and resolves once it is on disk. Rejects with a user-facing message if that fails.
@@ -35,16 +34,17 @@ async function write(
   what: string,
   reaper: ChildProcessReaper,
 ): Promise<void> {
-  const { replies, lastWords } = await runChildTask<MessageFromTraceWriter, MessageToTraceWriter>(
-    'writer',
-    message,
-    reaper,
-    { timeoutMs: WRITE_MS_MAX },
-  );
+  const { traceFile } = message;
+  // The trace may have to be migrated first.
+  const timeoutMs = getMigrationLimits(traceFile).cpuMsMax;
+  const { replies, lastWords, timedOut, signal, code } = await runChildTask<
+    MessageFromTraceWriter,
+    MessageToTraceWriter
+  >('writer', message, reaper, { timeoutMs });
   if (replies.done) return;
-  throw new Error(
-    replies.refused?.error ??
-      lastWords ??
-      `${what} not written to ${message.traceFile} within ${WRITE_MS_MAX / 1000} s. Try again.`,
-  );
+  if (replies.refused) throw new Error(replies.refused.error);
+  const why = timedOut
+    ? ` within ${Math.round(timeoutMs / 1000)} s`
+    : `, because the process that writes the trace ended unexpectedly (${lastWords ?? signal ?? `code ${code}`})`;
+  throw new Error(`${what} not written to ${traceFile}${why}. Try again.`);
 }

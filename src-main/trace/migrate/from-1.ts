@@ -2,7 +2,7 @@
  * Migrates a trace from version 1 to version 3. It adds bookmark titles and notes, the `lane` table for the
  * timeline, and more tables of precomputed counts.
  */
-import { randomUUID } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import { TIMELINE_MARKER_EVENT_KINDS } from '../model/queries/lane-marks.ts';
@@ -38,11 +38,17 @@ interface OldBookmark {
 
 /** Copies the old bookmarks. Their creation time was not recorded, so the run's start time is used. */
 function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark[]): void {
-  const startedAt = database.prepare('SELECT started_at FROM run').pluck().get();
+  const [runId, startedAt] = database.prepare('SELECT run_id, started_at FROM run').raw().get() as string[];
   const insert = database.prepare(
     "INSERT INTO bookmark (id, at_ns, event, title, note, created_at) VALUES (?, ?, ?, ?, '', ?)",
   );
-  for (const { at_ns, event, text } of bookmarks) insert.run(randomUUID(), at_ns, event, text, startedAt);
+  for (const [at, { at_ns, event, text }] of bookmarks.entries())
+    insert.run(deriveUuid(`${runId}/${at}`), at_ns, event, text, startedAt);
+}
+
+/** A note must have the same id in a migrated copy, in which the user may have selected it, and in the file. */
+function deriveUuid(name: string): string {
+  return hash('sha256', name).replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-8$3-8$4-$5');
 }
 
 /**

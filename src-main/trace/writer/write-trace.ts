@@ -2,7 +2,8 @@
  * Applies one change to a saved trace, treating the file as untrusted. It runs in the writer process, because
  * the reader process only queries traces.
  */
-import { needsMigration } from '../migrate/migrate-file.ts';
+import { statSync } from 'node:fs';
+import { migrateTraceFile, needsMigration } from '../migrate/migrate-file.ts';
 import type { TraceStatus } from '../model/queries/queries.ts';
 import { checkTraceHeader, toTraceOpenError } from '../reader/check-trace-file.ts';
 import { checkTraceSchema } from '../reader/check-schema.ts';
@@ -26,11 +27,14 @@ export function updateSavedTrace(
   try {
     checkTraceHeader(file);
     database = openDatabase(file);
-    // Opening a trace migrates it in place if possible, so a trace that still has an old version must be a
-    // read-only file.
-    if (needsMigration(database)) throw readOnly(file, what);
     checkTraceSchema(database, file);
     checkRun(database, file, runId);
+    // A reader that could not migrate the file in place has used a copy. Another attempt shows the cause, or succeeds.
+    if (needsMigration(database)) {
+      // The permissions would not stop the root user.
+      if ((statSync(file).mode & 0o222) === 0) throw readOnly(file, what);
+      migrateTraceFile(file);
+    }
     enableFullSync(database);
     const opened = database;
     opened.transaction(() => change(opened)).immediate();

@@ -33,6 +33,7 @@ import {
   UNREAD_BYTES_MAX,
 } from '../../../src-main/systems/program/program-member.ts';
 import { formatShortSize } from '../../../src-main/text/amounts.ts';
+import { BOOKMARKS_MAX } from '../../../src-main/trace/model/note-text.ts';
 import { IMPORT_LIMITS } from '../../../src-main/trace-tasks/exchange-process.ts';
 import {
   FOREIGN_HEAP_MIB_MAX,
@@ -67,6 +68,7 @@ const FILES: Limits = [
     `${UPLOAD_FILES_MAX} files, and ${formatBinarySize(UPLOAD_BYTES_MAX)} in total`,
   ],
   ['A replay page', `${formatShortSize(REPLAY_PAGE_BYTES_MAX)}; for a larger run, export a time range`],
+  ['Notes in a trace', `${BOOKMARKS_MAX.toLocaleString('en')}; a merge that would exceed this adds none`],
   ['A YAML file', formatBinarySize(YAML_CHARS_MAX)],
   ['A file in the editor', formatBinarySize(DOCUMENT_CHARS_MAX)],
   [

@@ -7,15 +7,20 @@ import type * as MigrateFile from '../../../src-main/trace/migrate/migrate-file.
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { writeBookmark } from '../../../src-main/trace/writer/write-bookmark.ts';
 
 /** The root user can write to any folder, so the error from the operating system is mocked. */
 let refusal = '';
-vi.mock('../../../src-main/trace/migrate/migrate-file.ts', async (load) => ({
-  ...(await load<typeof MigrateFile>()),
-  migrateTraceFile: () => {
-    throw Object.assign(new Error('attempt to write a readonly database'), { code: refusal });
-  },
-}));
+vi.mock('../../../src-main/trace/migrate/migrate-file.ts', async (load) => {
+  const original = await load<typeof MigrateFile>();
+  return {
+    ...original,
+    migrateTraceFile: (file: string) => {
+      if (refusal === '') return original.migrateTraceFile(file);
+      throw Object.assign(new Error('attempt to write a readonly database'), { code: refusal });
+    },
+  };
+});
 
 const GOLDEN = resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
 
@@ -53,6 +58,25 @@ describe('a version 1 trace that cannot be written', () => {
       database.close();
     },
   );
+
+  it.each([
+    ['SQLITE_FULL', 'because the disk is full'],
+    ['SQLITE_BUSY', 'is locked by another program'],
+    ['SQLITE_READONLY', 'is not writable'],
+  ])('refuses a note with the true cause, and takes it when the cause is gone (%s)', (code, cause) => {
+    refusal = code;
+    const before = openTrace(file);
+    const { runId } = before.query('info', {});
+    const [first, second] = before.query('bookmarks', {}).bookmarks;
+    before.close();
+    const write = () => writeBookmark(file, runId, { kind: 'remove', id: first.id });
+    expect(write).toThrow(cause);
+    refusal = '';
+    write();
+    const after = openTrace(file);
+    expect(after.query('bookmarks', {}).bookmarks).toEqual([second]);
+    after.close();
+  });
 
   it('is rejected if the migration fails for another reason', () => {
     refusal = 'SQLITE_CORRUPT';

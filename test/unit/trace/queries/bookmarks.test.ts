@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -95,16 +95,18 @@ describe('a bookmark in a saved trace', () => {
 describe('a bookmark in a trace of an earlier version', () => {
   const EARLIER = join(import.meta.dirname, '../../../golden/traces/v1.qlab');
 
-  it('is rejected until a reader has migrated the file, and stored afterwards', () => {
+  it('is rejected while the file is read-only, and stored afterwards', () => {
     copyFileSync(EARLIER, file);
     const trace = openDatabase(file, { readonly: true });
     const earlier = trace.prepare('SELECT run_id FROM run').pluck().get() as string;
     trace.close();
+    chmodSync(file, 0o444);
     expect(() => writeBookmark(file, earlier, { kind: 'add', bookmark: bookmark(1) })).toThrow(
       /is not writable\. Copy it/,
     );
     const before = bookmarksOf(file);
     expect(before.map(({ title }) => title)).toEqual(['Here it began', 'and here']);
+    chmodSync(file, 0o644);
     const late = bookmark(9);
     writeBookmark(file, earlier, { kind: 'add', bookmark: late });
     expect(bookmarksOf(file)).toEqual([...before, late]);
