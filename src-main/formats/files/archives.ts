@@ -6,7 +6,7 @@ import { closeSync, createReadStream, createWriteStream, openSync, readSync } fr
 import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { createGunzip } from 'node:zlib';
+import { crc32, createGunzip } from 'node:zlib';
 import { Parser as TarParser, type EntryData } from 'tar';
 import { fromFdPromise as readZip, getFileNameLowLevel } from 'yauzl';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -147,7 +147,9 @@ export class ArchiveExtractor {
         const input = this.#describeEntry(archive, name, entry.getLastModDate());
         const contents = await zip.openReadStreamPromise(entry);
         const output = createWriteStream(input.file, { flags: 'wx' });
-        await pipeline(contents, output).finally(() => closeFileStreams(output));
+        await pipeline(contents, verifyChecksum(input, entry.crc32), output).finally(() =>
+          closeFileStreams(output),
+        );
         found.push(input);
         this.#progress((done += entry.uncompressedSize), total);
       }
@@ -219,6 +221,24 @@ export class ArchiveExtractor {
         `${label} ${excess}. Extract it yourself, and import only the files that you need.`,
       );
   }
+}
+
+/** Returns a step of a pipeline that fails if the data of a ZIP entry is damaged. The library does not check that. */
+function verifyChecksum(
+  { label }: InputFile,
+  expected: number,
+): (chunks: AsyncIterable<Buffer>) => AsyncGenerator<Buffer> {
+  return async function* (chunks) {
+    let checksum = 0;
+    for await (const chunk of chunks) {
+      checksum = crc32(chunk, checksum);
+      yield chunk;
+    }
+    if (checksum !== expected)
+      throw new UnreadableArchiveError(
+        `${label} is damaged: its checksum is wrong. Copy the original archive again.`,
+      );
+  };
 }
 
 /** Says which limit an archive exceeds, in words that follow its name. Undefined if it exceeds none. */

@@ -88,6 +88,12 @@ describe('finding the input files', () => {
     ['holds more than it declares', () => buildZip({ a: 'x'.repeat(1e5) }, 10), 'Cannot extract bundle'],
     ['is cut short', () => buildZip(LOGS).subarray(0, 60), 'Cannot extract bundle'],
     [
+      'has an entry that does not match its checksum',
+      () =>
+        Buffer.from(buildZip({ 'a.log': 'one' }).toString('hex').replaceAll('f1866c7a', 'f1866c7b'), 'hex'),
+      'bundle/a.log is damaged: its checksum is wrong',
+    ],
+    [
       'is a tar file that is cut short',
       () => buildTar({ a: 'x'.repeat(5_000) }).subarray(0, 2_000),
       'Cannot extract bundle',
