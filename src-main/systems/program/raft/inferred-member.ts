@@ -4,9 +4,11 @@ import { createVoterConfiguration } from '../../../consensus/configuration.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../consensus/replica.ts';
 import { ServerNode, type ServerEvent } from '../../../server-logs/facts/server-node.ts';
 import type { EventId } from '../../../trace/model/events.ts';
+import { getQuorumSize, MAJORITY } from '../../../trace/model/quorums.ts';
 import type { RecordEvent } from '../../observer/observed-member.ts';
 import type { EntryContents } from '../../observer/observed-message.ts';
 import type { InitialState } from '../../wire/external-system.ts';
+import type { KnownLogEnd } from './index-numbering.ts';
 
 /** A member's candidacy in one term, and its leadership if it sends entries in that term. */
 export interface Tenure {
@@ -18,6 +20,8 @@ export interface Tenure {
   readonly sent: { first: LogIndex; last: LogIndex };
   /** For each follower, the last entry that was delivered to it. */
   readonly delivered: Map<NodeId, LogIndex>;
+  /** For each follower, the last entry whose confirmation was delivered to the leader. */
+  readonly confirmed: Map<NodeId, LogIndex>;
 }
 
 const TENURES_KEPT = 32;
@@ -31,6 +35,8 @@ export class InferredMember {
   readonly #members: readonly NodeId[];
   #vote: { readonly term: Term; readonly candidate: NodeId } | undefined;
   #commit: LogIndex = 0;
+  /** The highest index of an entry that was delivered to the member, which it may have stored. */
+  #highestDelivered: LogIndex;
   #hasSpoken = false;
   /** The term of the message that last proved `log`. */
   #logTerm: Term = 0;
@@ -42,6 +48,7 @@ export class InferredMember {
     this.log = before?.log ?? new LogTermRanges();
     this.tenures = before?.tenures ?? new BoundedRecentEntriesMap(undefined, TENURES_KEPT);
     this.record = record;
+    this.#highestDelivered = before === undefined ? 0 : before.#highestDelivered;
     this.#members = members;
     this.#vote = before && before.#vote;
   }
@@ -58,6 +65,33 @@ export class InferredMember {
       untold: ['applied'],
       via: 'derived',
     };
+  }
+
+  get logEnd(): KnownLogEnd {
+    const index = this.log.lastIndex;
+    const term = this.log.termAt(index);
+    const hasLed = this.tenures.get(term)?.hasLed === true;
+    return { index, term, indexMax: hasLed ? Infinity : Math.max(index, this.#highestDelivered) };
+  }
+
+  /** Returns the last entry of `term` that a majority has confirmed to the member as its leader, or 0. */
+  findConfirmedIndex(term: Term): LogIndex {
+    const tenure = this.tenures.get(term);
+    if (tenure?.owner !== this) return 0;
+    const followers = getQuorumSize(this.#members.length, MAJORITY) - 1;
+    const index = [...tenure.confirmed.values()].sort((a, b) => b - a)[followers - 1] ?? 0;
+    return tenure.log.termAt(index) === term ? index : 0;
+  }
+
+  /** Notes that a leader's entries up to `last` were delivered to the member. */
+  noteDelivered({ delivered }: Tenure, last: LogIndex): void {
+    delivered.set(this.raft.id, Math.max(delivered.get(this.raft.id) ?? 0, last));
+    this.#highestDelivered = Math.max(this.#highestDelivered, last);
+  }
+
+  /** Notes that the member's confirmation of the entries up to `last` was delivered to their leader. */
+  noteConfirmed({ confirmed }: Tenure, last: LogIndex): void {
+    confirmed.set(this.raft.id, Math.max(confirmed.get(this.raft.id) ?? 0, last));
   }
 
   /** Notes that the member acts in a term. Returns false if it has already sent a message of a higher one. */

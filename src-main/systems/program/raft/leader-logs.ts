@@ -117,7 +117,8 @@ export class LeaderLogs {
 function openTenure(owner: InferredMember, term: Term, source: LogTermRanges): Tenure {
   const log = new LogTermRanges();
   log.copy(source);
-  const tenure = { owner, log, hasLed: false, sent: { first: Infinity, last: 0 }, delivered: new Map() };
+  const sent = { first: Infinity, last: 0 };
+  const tenure = { owner, log, hasLed: false, sent, delivered: new Map(), confirmed: new Map() };
   owner.tenures.set(term, tenure);
   return tenure;
 }

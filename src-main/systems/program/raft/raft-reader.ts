@@ -122,7 +122,10 @@ export class RaftReader implements MessageReader {
   #readVoteRequest(member: InferredMember, to: NodeId, message: RecognizedAs<'RequestVote'>): ReadMessage {
     const { term, key, isPre } = message;
     const { raft } = member;
-    const lastLogIndex = this.#numbering.readLastIndex(message.lastLogIndex);
+    const lastLogIndex = this.#numbering.readLastIndex(
+      { index: message.lastLogIndex, term: message.lastLogTerm },
+      member.logEnd,
+    );
     const lastLogTerm = lastLogIndex === 0 ? 0 : (message.lastLogTerm ?? UNKNOWN_TERM);
     // A pre-vote names a term that its sender may never enter.
     if (!isPre && member.tenures.get(term)?.owner !== member) {
@@ -173,13 +176,15 @@ export class RaftReader implements MessageReader {
 
   #readAppend(member: InferredMember, to: NodeId, message: RecognizedAs<'AppendEntries'>): ReadMessage {
     const { term, key } = message;
-    const hasPlaceholder = this.#recognizer.readEntryTerm(message.entries[0]) === 0;
-    const start = this.#numbering.readPreviousIndex(message.prevLogIndex, hasPlaceholder);
+    const start = this.#numbering.readPreviousIndex(
+      { index: message.prevLogIndex, term: message.prevLogTerm },
+      message.entries.slice(0, 2).map((entry) => this.#recognizer.readEntryTerm(entry)),
+    );
     const prev = Math.max(0, start);
     const entries = start < 0 ? message.entries.slice(-start) : message.entries;
     const last = prev + entries.length;
-    const commit =
-      message.leaderCommit === undefined ? 0 : this.#numbering.readCommitIndex(message.leaderCommit);
+    const context = { last, confirmed: member.findConfirmedIndex(term), nowNs: this.#wire.now() };
+    const commit = this.#numbering.readCommitIndex(message.leaderCommit, context);
     if (member.actIn(term)) member.become('leader', term, 'it sends AppendEntries');
     const named = { term, prevLogIndex: prev, prevLogTerm: message.prevLogTerm, leaderCommit: commit };
     const { tenure, terms } = this.#logs.readAppend(member, { ...named, entries });
@@ -210,8 +215,9 @@ export class RaftReader implements MessageReader {
     key: RecognizedAs<'AppendEntries'>['key'],
   ): (id: string) => void {
     return (id) => {
-      if (request.last > request.prev) noteDelivered(request.tenure, to, request.last);
-      getInbox(this.#running.get(to)?.appends, from).add(request, key, id, this.#wire.now());
+      const receiver = this.#running.get(to);
+      if (request.last > request.prev) receiver?.member.noteDelivered(request.tenure, request.last);
+      getInbox(receiver?.appends, from).add(request, key, id, this.#wire.now());
     };
   }
 
@@ -235,14 +241,19 @@ export class RaftReader implements MessageReader {
       matchIndex: isYes ? (request?.last ?? 0) : 0,
       ...markGuess(pairing),
     };
-    return { type: 'AppendEntriesReply', term, body, isRaft: true, cause: pairing?.message };
+    const delivered = (): void => {
+      if (isYes && request?.term === term && request.last > request.prev)
+        member.noteConfirmed(request.tenure, request.last);
+    };
+    return { type: 'AppendEntriesReply', term, body, isRaft: true, cause: pairing?.message, delivered };
   }
 
   #readSnapshot(member: InferredMember, to: NodeId, message: RecognizedAs<'InstallSnapshot'>): ReadMessage {
     const { type, term } = message;
     const tenure = member.tenures.get(term);
     const lastIndex = this.#numbering.readSnapshotIndex(message.lastIndex ?? 0);
-    const delivered = (): void => tenure && noteDelivered(tenure, to, tenure.log.lastIndex);
+    const delivered = (): void =>
+      tenure && this.#members.get(to)?.noteDelivered(tenure, tenure.log.lastIndex);
     return { type, term, body: { lastIndex }, isRaft: true, delivered };
   }
 
@@ -265,10 +276,6 @@ function confirm(follower: InferredMember, { term, tenure, prev, last, commit }:
     (delivered.get(follower.raft.id) ?? 0) >= prev;
   if (last <= log.lastIndex && canHaveEntries && follower.extendLog(log, last, term))
     follower.advanceCommit(Math.min(commit, last));
-}
-
-function noteDelivered({ delivered }: Tenure, follower: NodeId, last: LogIndex): void {
-  delivered.set(follower, Math.max(delivered.get(follower) ?? 0, last));
 }
 
 /** Some programs build a reply before they adopt the term of the request that they accept. */

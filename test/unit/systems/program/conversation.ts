@@ -23,6 +23,7 @@ export class Conversation {
   readonly #dialect: Dialect;
   readonly #incarnations = new Map<string, number>();
   #lastId = 0;
+  #waitedNs = 0;
 
   constructor(dialect: Dialect, size = 3, names: RaftNames | undefined = dialect.names) {
     const nodes = Array.from({ length: size }, (_, at) => `n${at}`);
@@ -30,7 +31,7 @@ export class Conversation {
     this.reader = new RaftReader(
       {
         record: (node, event, cause) => void this.record(node, event, cause),
-        now: () => this.events.length * 1e5,
+        now: () => this.nowNs,
       },
       nodes,
       names,
@@ -39,9 +40,23 @@ export class Conversation {
     for (const node of nodes) this.start(node);
   }
 
+  get nowNs(): number {
+    return this.events.length * 1e5 + this.#waitedNs;
+  }
+
+  wait(ms: number): void {
+    this.#waitedNs += ms * 1e6;
+  }
+
   record(source: string, payload: EventPayload, cause?: string): string {
     const seq = this.events.length + 1;
-    const head = { source, incarnation: this.#incarnations.get(source) ?? 1, seq, atNs: seq * 1e5, step: 0 };
+    const head = {
+      source,
+      incarnation: this.#incarnations.get(source) ?? 1,
+      seq,
+      atNs: this.nowNs + 1e5,
+      step: 0,
+    };
     this.events.push({ ...head, ...(cause !== undefined && { cause }), ...payload } as TraceEvent);
     return formatEventId(head);
   }

@@ -45,21 +45,33 @@ export const PAPER: Dialect = {
   appendReply: ({ id, term, isYes }) => ({ type: 'copy_ok', in_reply_to: id, term, success: isYes }),
 };
 
+/** What a program adds to the paper's index in a field, and the value that it sends in place of the paper's 0. */
+export type FieldNumbering = readonly [offset: number, none?: number];
+
+/** Returns the paper's dialect with another numbering of the last, the previous and the commit index. */
+export function renumber(last: FieldNumbering, prev: FieldNumbering, commit: FieldNumbering): Dialect {
+  const convert = (index: number, [offset, none = offset]: FieldNumbering): number =>
+    index === 0 ? none : index + offset;
+  return {
+    ...PAPER,
+    vote: (message) => PAPER.vote({ ...message, last: convert(message.last, last) }),
+    append: (message) =>
+      PAPER.append({
+        ...message,
+        prev: convert(message.prev, prev),
+        commit: convert(message.commit, commit),
+      }),
+  };
+}
+
 const withoutZeros = (body: object): object =>
   Object.fromEntries(Object.entries(body).filter(([, value]) => value));
 
 export const DIALECTS = {
   paper: PAPER,
-  'a placeholder entry': {
-    ...PAPER,
-    vote: (message) => PAPER.vote({ ...message, last: message.last + 1 }),
-    append: (message) =>
-      PAPER.append({ ...message, prev: message.prev + 1, commit: message.commit && message.commit + 1 }),
-  },
-  'lengths in votes and positions in appends': {
-    ...PAPER,
-    append: (message) => PAPER.append({ ...message, prev: message.prev - 1, commit: message.commit - 1 }),
-  },
+  'a placeholder entry': renumber([1], [1], [1, 0]),
+  'lengths in votes and positions in appends': renumber([0], [-1], [-1]),
+  'positions that are never negative in votes': renumber([-1, 0], [-1], [-1]),
   'nested, from -1, without ids': {
     vote: ({ term, last, lastTerm }) => ({
       Poll: { Term: term, LastIdx: last - 1, LastTerm: lastTerm || -1 },

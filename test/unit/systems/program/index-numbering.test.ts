@@ -1,17 +1,113 @@
-import { expect, it } from 'vitest';
-import { IndexNumbering } from '../../../../src-main/systems/program/raft/index-numbering.ts';
+import { describe, expect, it } from 'vitest';
+import { accept, Conversation } from './conversation.ts';
+import { DIALECTS, PAPER, renumber, type Dialect, type FieldNumbering } from './dialects.ts';
 
-// `empty` is what the program sends for an empty log as last index, previous index and commit index.
+const OFFSETS = [-1, 0, 1];
+/**
+ * Each field has any offset. A commit index may also start at 0 in spite of a placeholder that other fields count,
+ * and a vote request may send 0 for an empty log whatever the numbering of the AppendEntries.
+ */
+const NUMBERINGS = OFFSETS.flatMap((last) =>
+  OFFSETS.flatMap((prev): (readonly [FieldNumbering, FieldNumbering, FieldNumbering])[] => [
+    ...OFFSETS.map((commit) => [[last], [prev], [commit]] as const),
+    ...(last === 1 || prev === 1 ? [[[last], [prev], [1, 0]] as const] : []),
+    ...(last === prev && last !== 0 ? [[[last, 0], [prev], [prev]] as const] : []),
+  ]),
+);
+const CASES = [
+  ...NUMBERINGS.map((numbering) => [JSON.stringify(numbering), renumber(...numbering)] as const),
+  ['that omits zeros', DIALECTS['mapped types without zero fields']] as const,
+];
+
+/** Returns the indexes that the lab has read from the requests. */
+function listIndexes({ events }: Conversation): unknown[] {
+  return events.flatMap((event) => {
+    if (event.kind !== 'send' || event.type.endsWith('Reply')) return [];
+    const { lastLogIndex, prevLogIndex, leaderCommit } = event.body as Record<string, unknown>;
+    return [lastLogIndex ?? [prevLogIndex, leaderCommit]];
+  });
+}
+
+/** n0 leads term 1, and has announced that the entry which n1 confirmed is committed. */
+function commitOne(dialect: Dialect): Conversation {
+  const run = new Conversation(dialect).elect('n0', 1, ['n1']);
+  accept(run.append('n0', 'n1', 1, [0, 0], [1]));
+  accept(run.append('n0', 'n1', 1, [1, 1], [], 1));
+  return run;
+}
+
+describe.each(CASES)('the numbering %s', (_name, dialect) => {
+  it('is read as the paper’s', () => {
+    const run = commitOne(dialect).elect('n1', 2, ['n0'], 1, 1);
+    accept(run.append('n1', 'n0', 2, [1, 1], [2, 2], 1));
+    accept(run.append('n1', 'n0', 2, [3, 2], [], 3));
+    run.askVote('n0', 'n1', 3, 3, 2);
+    run.askVote('n2', 'n1', 4);
+    expect(listIndexes(run)).toEqual([0, [0, 0], [1, 1], 1, [1, 1], [3, 3], 3, 0]);
+    expect(run.findings).toEqual([]);
+  });
+
+  it('hides no mistake by one entry', () => {
+    const run = commitOne(dialect);
+    accept(run.append('n0', 'n1', 1, [1, 1], [1], 1));
+    run.append('n0', 'n1', 1, [2, 1], [1], 3);
+    expect(run.findings).toEqual([expect.stringMatching(/^committed-by-majority: .* entry 3 is/)]);
+  });
+});
+
+describe('a commit index that starts at 0, if vote requests count a placeholder', () => {
+  const POSITION = renumber([1], [0], [0]);
+  const LENGTH = renumber([1], [0], [1, 0]);
+
+  /** Returns the last commit index that was read, after a leader has repeated it with three confirmed entries. */
+  function repeatCommit(dialect: Dialect, commit: number, times: number, intervalMs: number): unknown {
+    const run = new Conversation(dialect).elect('n0', 1, ['n1']);
+    accept(run.append('n0', 'n1', 1, [0, 0], [1, 1, 1]));
+    for (let round = 0; round < times; round++) {
+      run.wait(intervalMs);
+      run.append('n0', 'n1', 1, [3, 1], [], commit);
+    }
+    expect(run.findings).toEqual([]);
+    return (listIndexes(run).at(-1) as unknown[])[1];
+  }
+
+  it('is a position if the leader keeps announcing it for its confirmed entries', () => {
+    expect(repeatCommit(POSITION, 3, 30, 50)).toBe(3);
+    expect(repeatCommit(LENGTH, 3, 30, 50)).toBe(3);
+  });
+
+  it.each([
+    ['a burst', 30, 1],
+    ['a pause', 2, 5_000],
+  ])('stays a length if the leader lags behind its confirmations during %s', (_when, times, intervalMs) => {
+    expect(repeatCommit(LENGTH, 2, times, intervalMs)).toBe(2);
+  });
+
+  it('stays a length if the leader commits its placeholder', () => {
+    const run = new Conversation(PAPER).elect('n0', 1, ['n1'], 1);
+    run.append('n0', 'n1', 1, [0, 0], []);
+    accept(run.append('n0', 'n1', 1, [0, 0], [1], 1));
+    run.append('n0', 'n1', 1, [1, 1], [], 1);
+    run.append('n0', 'n1', 1, [1, 1], [], 2);
+    expect(listIndexes(run).slice(-2)).toEqual([
+      [1, 0],
+      [1, 1],
+    ]);
+  });
+});
+
 it.each([
-  { dialect: 'the paper', empty: [0, 0, 0], third: 3 },
-  { dialect: 'a placeholder at index 1', empty: [1, 1, 0], third: 4 },
-  { dialect: 'lengths only in vote requests', empty: [0, -1, -1], third: 2 },
-  { dialect: 'a placeholder at index 0 that counts in lengths', empty: [1, 0, 0], third: 4 },
-] as const)('reads the commit index of a program that numbers like $dialect', ({ empty, third }) => {
-  const [last, previous, commit] = empty;
-  const numbering = new IndexNumbering();
-  numbering.readLastIndex(last);
-  numbering.readPreviousIndex(previous, false);
-  const sent = [commit, third - 3, third - 2, third];
-  expect(sent.map((index) => numbering.readCommitIndex(index))).toEqual([0, 0, 1, 3]);
+  ['the paper', PAPER],
+  ['lengths in votes', renumber([1], [0], [0])],
+  ['lengths in appends', renumber([-1], [0], [-1])],
+])('finds the first entry if the first AppendEntries follows a no-op, with %s', (_name, dialect) => {
+  const run = new Conversation(dialect).elect('n0', 1, ['n1']);
+  run.append('n0', 'n1', 1, [1, 1], []).deliver().answer(false).deliver();
+  accept(run.append('n0', 'n1', 1, [0, 0], [1]));
+  run.append('n0', 'n1', 1, [1, 1], [], 1);
+  expect(listIndexes(run).slice(-2)).toEqual([
+    [0, 0],
+    [1, 1],
+  ]);
+  expect(run.findings).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { readYaml } from '../../../../src-main/scenarios/yaml-file.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { schemaInFile, schemaText } from '../../../golden/schemas.ts';
 import { accept, Conversation } from './conversation.ts';
-import { DIALECTS, PAPER } from './dialects.ts';
+import { DIALECTS, PAPER, renumber } from './dialects.ts';
 import { runRandomRaft } from './random-raft.ts';
 
 function formatEvent(event: TraceEvent): string | undefined {
@@ -97,27 +97,38 @@ describe.each(Object.entries(DIALECTS))('the dialect "%s"', (_name, dialect) => 
     ]);
     expect(run.findings).toEqual([]);
   });
-
-  it('gives no finding for a correct Raft with late sends, duplicates and restarts', () => {
-    const checked = new Set<string>();
-    for (let seed = 1; seed <= 4; seed++) {
-      const size = seed % 2 === 0 ? 3 : 5;
-      const run = new Conversation(dialect, size);
-      runRandomRaft(run, size, createSeededRandom(seed), 8_000);
-      const { findings, reports } = run.check();
-      expect(findings, `seed ${seed}`).toEqual([]);
-      for (const { rule, verdict } of reports) if (verdict === 'holds') checked.add(rule);
-    }
-    expect([...checked]).toEqual(
-      expect.arrayContaining([
-        'leader-completeness',
-        'state-machine-safety',
-        'monotonic',
-        'committed-by-majority',
-      ]),
-    );
-  });
 });
+
+// One commit of two entries, as in the transcript, does not tell these two apart.
+const AMBIGUOUS_DIALECTS = {
+  'lengths in votes': renumber([1], [0], [0]),
+  'lengths in votes and commits': renumber([1], [0], [1, 0]),
+};
+
+describe.each(Object.entries({ ...DIALECTS, ...AMBIGUOUS_DIALECTS }))(
+  'the dialect "%s"',
+  (_name, dialect) => {
+    it('gives no finding for a correct Raft with late sends, duplicates and restarts', () => {
+      const checked = new Set<string>();
+      for (let seed = 1; seed <= 4; seed++) {
+        const size = seed % 2 === 0 ? 3 : 5;
+        const run = new Conversation(dialect, size);
+        runRandomRaft(run, size, createSeededRandom(seed), 8_000);
+        const { findings, reports } = run.check();
+        expect(findings, `seed ${seed}`).toEqual([]);
+        for (const { rule, verdict } of reports) if (verdict === 'holds') checked.add(rule);
+      }
+      expect([...checked]).toEqual(
+        expect.arrayContaining([
+          'leader-completeness',
+          'state-machine-safety',
+          'monotonic',
+          'committed-by-majority',
+        ]),
+      );
+    });
+  },
+);
 
 it('changes no state for a pre-vote', () => {
   const run = new Conversation(PAPER);
