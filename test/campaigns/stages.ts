@@ -4,6 +4,7 @@
  *
  * - Each correct program must pass each stage in all of `--passes` runs (default: 1).
  * - Each planted mistake must fail its stage, with the expected message, in all of `--failures` runs (default: 3).
+ *   Without `--variants`, each of these runs numbers its log in another way.
  *
  * `--variants` sets the style of the node, with or without a mistake. LIST has commas between programs and `+` between
  * options that are combined, as in `no-op,pre-vote+short-timeouts`. The traces of unexpected results are kept in
@@ -17,6 +18,7 @@ import { listStages } from '../../src-main/scenarios/scenario.ts';
 import {
   CORRECT_PROGRAMS,
   MISTAKES,
+  NUMBERINGS,
   VARIANTS,
   type Mistake,
   type Variant,
@@ -103,19 +105,28 @@ const queue = allSeries
   .flatMap((series) => Array.from({ length: series.runs }, (_, at) => ({ series, run: at + 1 })))
   .sort((a, b) => a.run - b.run);
 
+/** Takes the numberings in turn. The paper's has no option. */
+function pickNumbering(mistake: Mistake, seed: number): Variant[] {
+  const at = (mistakes.indexOf(mistake) + seed) % (NUMBERINGS.length + 1);
+  return NUMBERINGS.slice(at, at + 1);
+}
+
 async function work(): Promise<void> {
   for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
     const { series, run } = next;
     const traceFile = path.join(folder, `${series.stage}-${series.name}-${run}.qlab`);
     rmSync(traceFile, { force: true });
-    const trial = { ...series, seed: TEST_SEED + run - 1 };
+    const seed = TEST_SEED + run - 1;
+    const numbering = styles === undefined && series.mistake ? pickNumbering(series.mistake, seed) : [];
+    const trial = { ...series, seed, variants: [...(series.variants ?? []), ...numbering] };
     const { isExpected, said } = await runStageTrial(trial, node, traceFile, TRIAL_MS_MAX).catch(
       (error: unknown) => ({
         isExpected: false,
         said: String(error),
       }),
     );
-    console.error(`${series.stage}, ${series.name}, run ${run}${isExpected ? '' : ' UNEXPECTED'}: ${said}`);
+    const name = [series.name, ...numbering].join('+');
+    console.error(`${series.stage}, ${name}, run ${run}${isExpected ? '' : ' UNEXPECTED'}: ${said}`);
     if (!isExpected) continue;
     series.asExpected++;
     rmSync(traceFile, { force: true });

@@ -45,9 +45,7 @@ steps:
   - heal: requests
   - wait: a leader
     within: 60s
-    otherwise: >-
-      The leader was killed, and $b and $c elected no leader within 60 s. A vote request must name the last
-      entry of the log, not the last committed one.
+    otherwise: The leader was killed, and $b and $c elected no leader within 60 s.
   - get: { key: x, node: leader, only: true, patience: 500ms }
   - { put: { key: y, value: 3, node: leader, outcome: ok }, within: 30s }
   - { get: { key: x, node: leader, outcome: ok }, within: 30s }

@@ -55,9 +55,7 @@ steps:
   - { wait: $a is leader, within: 60s }
   - parallel:
       - - put: { key: y, value: 3, node: $a, only: true, patience: 1200ms, outcome: not ok }
-          otherwise: >-
-            $a acknowledged a write that only it and $c are known to have. A new leader must reset matchIndex, and
-            must ignore confirmations from an earlier term.
+          otherwise: $a acknowledged a write that only it and $c are known to have.
       # A leader that checks its quorum may step down before the write arrives.
       - - { after: 200ms, wait: $a has an uncommitted entry or $a campaigns, within: 15s }
         - heal: old-replies
@@ -91,9 +89,7 @@ steps:
   - { put: { key: y, value: 6, node: leader, outcome: ok }, within: 60s }
   - get: { key: z, node: $b, only: true, outcome: ok, value: 3 }
     within: 60s
-    otherwise: >-
-      A read from $b missed a committed write that had replaced one of its entries. A follower may apply an entry
-      only after it is committed.
+    otherwise: A read from $b missed a committed write that had replaced one of its entries.
   - end: run
 
 expect:

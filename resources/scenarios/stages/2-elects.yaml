@@ -18,9 +18,7 @@ cluster: { system: program, nodes: 3, firstNode: n0, profile: workshop, awaitLea
 steps:
   - wait: a leader
     within: 12s
-    otherwise: >-
-      No node became leader within 12 s. A node grants its vote if it has not voted in that term and the
-      candidate's log is at least as up to date as its own. An equal log, such as an empty one, is enough.
+    otherwise: No node became leader within 12 s.
   - let: { $alone: follower }
   - hold: { on: from $alone, messages: [RequestVote, PreVote] }
     as: requests
@@ -45,9 +43,7 @@ steps:
       after every election timeout.
   - wait: at most 2 leaders elected
     within: 2s
-    otherwise: >-
-      Two connected nodes kept electing new leaders. A leader must send heartbeats several times per election
-      timeout, and a follower must reset its election timer at each one.
+    otherwise: Two connected nodes kept electing new leaders.
   - release: { on: leader, how: drop }
     refused: allowed
   - if: $alone is candidate
@@ -59,9 +55,7 @@ steps:
   - heal: [requests, deaf]
   - wait: a leader
     within: 30s
-    otherwise: >-
-      The leader was killed, and the other two nodes elected no leader within 30 s. Two votes are enough,
-      because a candidate counts its own vote. A node can vote again in each new term.
+    otherwise: The leader was killed, and the other two nodes elected no leader within 30 s.
   - end: run
 
 expect:

@@ -46,8 +46,7 @@ steps:
   - wait: 3 writes acknowledged
     within: 30s
     otherwise: >-
-      Two of five nodes were killed, and the new leader acknowledged fewer than three writes within 30 s. Three
-      of five nodes are a majority, and the leader counts itself.
+      Two of five nodes were killed, and the new leader acknowledged fewer than three writes within 30 s.
   - workload: { clients: 0 }
   - let: { $leader: leader, $follower: other }
   - { partition: { isolate: $follower }, as: cut }

@@ -53,17 +53,14 @@ steps:
   - heal: deaf
   - wait: $good is leader or $slow is leader
     within: 60s
-    otherwise: >-
-      $good and $slow could reach each other, but elected no leader within 60 s. $slow must vote for a candidate
-      whose log is more up to date than its own.
+    otherwise: $good and $slow could reach each other, but elected no leader within 60 s.
   - { wait: $good is leader, within: 15s }
   - workload: { clients: 3 }
   - wait: 2 writes acknowledged
     within: 30s
     otherwise: >-
       $good became leader and needs $slow, which missed some entries, for a majority. They acknowledged fewer
-      than two writes within 30 s. When a follower refuses an AppendEntries, decrease its nextIndex and send
-      again.
+      than two writes within 30 s.
   - end: run
 
 expect:

@@ -11,8 +11,10 @@ stage:
   section: Raft §5.3, §5.4.1
   hint: >-
     Accept an AppendEntries only if your entry at prev_log_index has the term prev_log_term. At the first
-    conflict, delete that entry and all that follow it. Apply only committed entries, and answer a client only
-    if the applied entry is still its request. In a vote, a later last term beats a longer log.
+    conflict, delete that entry and all that follow it. Advance the commit index only after that check, also
+    in a heartbeat, and no further than the last entry of the request. Apply only committed entries, each once
+    and in order, and answer a client only if the applied entry is still its request. In a vote, a later last
+    term beats a longer log.
 
 cluster: { system: program, nodes: 3, firstNode: n0, profile: workshop, awaitLeader: false }
 workload: { clients: 0, perSecond: 20, keys: 1 }
@@ -47,9 +49,7 @@ steps:
   - heal: [old-entries, cut, no-votes]
   - wait: $third is leader or leader elected
     within: 60s
-    otherwise: >-
-      $third and $old could reach each other, but elected no leader within 60 s. A shorter log is more up to
-      date than a longer one if its last entry has a later term.
+    otherwise: $third and $old could reach each other, but elected no leader within 60 s.
   - { wait: $third is leader, within: 15s }
   - heal: new-cut
   - { put: { key: y, value: 5, node: leader, outcome: ok }, within: 30s }
@@ -92,8 +92,7 @@ steps:
     within: 30s
     otherwise: >-
       $old had conflicting entries. All faults were healed, but not every node caught up with the leader within
-      30 s. The leader must decrease nextIndex until the logs match, and the follower must then replace its
-      conflicting entries.
+      30 s.
   - { put: { key: y, value: 6, node: leader, outcome: ok }, within: 30s }
   - { expect: [{ logsIdentical: true }], within: 30s }
   # $old leads again, which shows what it has applied.
@@ -113,10 +112,7 @@ steps:
   - { put: { key: y, value: 8, node: leader, outcome: ok }, within: 60s }
   - get: { key: z, node: $old, only: true, outcome: ok, value: 3 }
     within: 60s
-    otherwise: >-
-      A read from $old missed a committed write that had replaced one of its own entries. Apply every entry once
-      and in order, and only after it is committed. Advance the commit index only after checking prev_log_index,
-      also in a heartbeat, and no further than the last entry of that request.
+    otherwise: A read from $old missed a committed write that had replaced one of its own entries.
   - end: run
 
 expect:

@@ -126,7 +126,9 @@ function formatVerdict(verdict: FinishedStage['verdict'], { ok, runs, seed }: Te
   return `${VERDICT_WORDS[verdict]}${runs > 1 ? ` in run ${runs}` : ''} (seed ${seed})`;
 }
 
-function listFacts(result: ScenarioResult): (readonly [label: string, text: string])[] {
+function listFacts(
+  result: ScenarioResult & Pick<TestResult, 'causes'>,
+): (readonly [label: string, text: string])[] {
   const { failure, findings, elections, operations, rules, trace } = result;
   const leaders = elections.slice(0, LEADERS_MAX).map(({ leader, term }) => `${leader} in term ${term}`);
   if (elections.length > LEADERS_MAX) leaders.push(`and ${elections.length - LEADERS_MAX} more`);
@@ -140,6 +142,7 @@ function listFacts(result: ScenarioResult): (readonly [label: string, text: stri
   const facts: (readonly [string, string | false])[] = [
     ['stopped', failure ?? false],
     ...unmet.map(({ text, measured }) => ['not met', escapeToOneLine(`${text}: ${measured}`)] as const),
+    ...(result.causes ?? []).map((text) => ['cause', text] as const),
     ['trace', (!trace.complete || trace.gaps > 0) && 'incomplete, so the result is unknown'],
     ['leaders', leaders.length > 0 && leaders.join(', ')],
     [

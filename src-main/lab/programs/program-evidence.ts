@@ -16,6 +16,8 @@ import {
 import type { EventFilter } from '../../trace/model/queries/query-schemas.ts';
 import type { EventDetail } from '../../trace/model/queries/rows.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
+import { findCauses } from './causes/find-causes.ts';
+import { HISTORY_KINDS, MessageHistory } from './causes/message-history.ts';
 
 export interface EvidenceLine {
   readonly atMs: number;
@@ -68,6 +70,8 @@ const SAID_LINES_AT_EXIT = 20;
 /** Standard error has its own pipe, so a line may be recorded slightly after the message that followed it. */
 const SAID_LATE_NS = 5e6;
 const PAGE_EVENTS = 1_000;
+/** The search for causes reads this many of the last events. That covers the longest wait of a stage. */
+const HISTORY_EVENTS_MAX = 20_000;
 
 export function readFindingEvidence(
   traceFile: string,
@@ -107,6 +111,25 @@ export function readFailureEvidence(traceFile: string, atMs?: number): Promise<F
         said: excerpts.get(node.id)?.list() ?? [],
       });
     return { atMs: atNs / 1e6, nodes: reports };
+  });
+}
+
+/** Returns the mistakes that the messages show at `atMs`, or by default at the time when the steps ended. */
+export function readCauses(traceFile: string, atMs?: number): Promise<string[]> {
+  return withReader(traceFile, async (reader) => {
+    const endNs = atMs === undefined ? await readEndNs(reader) : Math.round(atMs * 1e6);
+    const { nodes } = await reader.query('stateAt', { atNs: endNs });
+    // Pages overlap, because several events can have the same time.
+    const events = new Map<EventId, TraceEvent>();
+    for (let toNs = endNs; events.size < HISTORY_EVENTS_MAX;) {
+      const page = await readLastEvents(reader, toNs, PAGE_EVENTS, { kinds: HISTORY_KINDS });
+      const [oldest] = page;
+      if (oldest === undefined || events.has(oldest.id)) break;
+      for (const { id, event } of page.toReversed()) events.set(id, event);
+      toNs = oldest.event.atNs + 1;
+    }
+    const ids = nodes.map(({ id }) => id);
+    return findCauses(new MessageHistory([...events.values()].reverse(), ids, endNs));
   });
 }
 

@@ -14,6 +14,7 @@ import type { RunHeader } from '../../trace/trace-messages.ts';
 import { chooseRunLocation } from '../runs/run-location.ts';
 import { saveScenarioVerdict } from '../runs/scenario-verdict.ts';
 import {
+  readCauses,
   readFailureEvidence,
   readFindingEvidence,
   type FailureEvidence,
@@ -50,6 +51,8 @@ export type TestRun = (ProcessRunResult | AbortedRun) & {
   firstFinding?: FindingEvidence;
   /** The nodes at the time of the failure. Set if the run failed without a `firstFinding`. */
   atFailure?: FailureEvidence;
+  /** The mistakes that the messages show, if the program stopped making progress. Absent if they show none. */
+  causes?: string[];
   /** Set if the run did not pass, and a sleep of the machine may be the reason. */
   disturbedBySleep?: true;
 };
@@ -167,11 +170,19 @@ async function addEvidence(result: ProcessRunResult): Promise<TestRun> {
   const first = getDecisiveFinding(result);
   const needsNodes = !interrupted && first === undefined;
   const unmetMs = failure === null ? expectations.find(({ met }) => !met)?.atMs : undefined;
-  const [firstFinding, atFailure] = await Promise.all([
+  // The findings of the other rules name their mistake.
+  const needsCauses = needsNodes || first?.rule === 'well-behaved';
+  const [firstFinding, atFailure, causes] = await Promise.all([
     first && readFindingEvidence(trace.file, first),
     needsNodes ? readFailureEvidence(trace.file, unmetMs) : undefined,
+    needsCauses ? readCauses(trace.file, first?.atMs ?? unmetMs) : [],
   ]);
-  return { ...result, ...(firstFinding && { firstFinding }), ...(atFailure && { atFailure }) };
+  return {
+    ...result,
+    ...(firstFinding && { firstFinding }),
+    ...(atFailure && { atFailure }),
+    ...(causes.length > 0 && { causes }),
+  };
 }
 
 async function recordAndEvaluate(

@@ -8,7 +8,7 @@ export type JudgedRun = TestRun & {
    * the stage could not create its situation or record it completely.
    */
   readonly verdict: 'passed' | 'failed' | 'inconclusive' | 'interrupted';
-  /** Why the run did not pass. It may quote the program, so it is untrusted. Null if the run passed. */
+  /** Why the run did not pass, followed by its `causes`. It may quote the program, so it is untrusted. Null if the run passed. */
   readonly reason: string | null;
 };
 
@@ -18,7 +18,7 @@ export function judgeStageRun(scenario: Pick<Scenario, 'stage'>, recorded: TestR
   const judge = (verdict: JudgedRun['verdict'], reason: string | null): JudgedRun => ({
     ...run,
     verdict,
-    reason,
+    reason: reason && [reason, ...(run.causes ?? [])].join(' '),
   });
   if (run.trace === null) return judge('failed', run.failure);
   if (run.ok) return judge('passed', null);

@@ -94,7 +94,7 @@ class ProgramCarrier implements Carrier {
     );
     this.#budgets.set(id, budget);
     this.#members.set(id, member);
-    await member.initialize(this.#ids);
+    await member.initialize(this.#ids, this.#early === undefined);
     if (this.#early === undefined || !this.#ids.every((one) => this.#members.get(one)?.isReady)) return;
     const { sends } = this.#early;
     this.#early = undefined;

@@ -102,10 +102,10 @@ export class ProgramMember {
   }
 
   /** Sends `init`, and resolves when the program has answered. Rejects with an explanation if it does not. */
-  async initialize(members: readonly NodeId[]): Promise<void> {
+  async initialize(members: readonly NodeId[], isRestart: boolean): Promise<void> {
     const body = { type: 'init', msg_id: INIT_ID, node_id: this.id, node_ids: members };
     this.#wire.write(this.id, formatLine({ src: INIT_CLIENT, dest: this.id, body }));
-    const timer = new AwakeTimer(() => this.#failInit(this.#explainSilence()), INIT_MS_MAX);
+    const timer = new AwakeTimer(() => this.#failInit(this.#explainSilence(isRestart)), INIT_MS_MAX);
     await this.#init.promise.finally(() => timer.cancel());
   }
 
@@ -212,13 +212,16 @@ export class ProgramMember {
     if (!this.isReady) this.#failInit(`${what}.`);
   }
 
-  #explainSilence(): string {
+  #explainSilence(isRestart: boolean): string {
     const silent = `did not answer init within ${INIT_MS_MAX / 1000} s`;
     const { length } = this.#output.unfinished;
     if (length > 0)
       return `${silent}. It wrote ${length} bytes without a newline. End every message with "\\n".`;
     if (this.#lastMistake !== undefined) return `${silent}. ${this.#lastMistake}`;
-    return `${silent}, and wrote nothing to standard output. Flush standard output after every message.`;
+    const advice = isRestart
+      ? 'It had answered at its first start, so check how it loads its saved state.'
+      : 'Check that it flushes standard output after every message.';
+    return `${silent}, and wrote nothing to standard output. ${advice}`;
   }
 
   #failInit(what: string): void {

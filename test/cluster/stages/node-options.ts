@@ -1,6 +1,19 @@
 /** The options of `raft-node.ts`: styles in which it stays correct, and the mistakes that the stages must find. */
 
+/** The ways to number a log, besides the paper's. */
+export const NUMBERINGS = [
+  'from-0',
+  'placeholder-at-1',
+  'length-in-votes',
+  'length-in-votes-and-commits',
+  'from-0-with-lengths',
+  'from-0-never-negative-in-votes',
+  'length-in-appends',
+] as const;
+export type Numbering = (typeof NUMBERINGS)[number];
+
 export const VARIANTS = [
+  ...NUMBERINGS,
   'pre-vote',
   'check-quorum',
   'no-op',
@@ -21,20 +34,24 @@ export type Variant = (typeof VARIANTS)[number];
 /** Together, these correct programs have every variant. */
 export const CORRECT_PROGRAMS: readonly (readonly Variant[])[] = [
   ['paper-timeouts'],
+  ...NUMBERINGS.map((numbering) => [numbering]),
   ['short-timeouts', 'fast-backtracking', 'no-forwarding'],
-  ['pre-vote', 'no-op', 'read-index', 'empty-heartbeats'],
+  ['pre-vote', 'no-op', 'read-index', 'empty-heartbeats', 'length-in-votes'],
   ['pre-vote', 'check-quorum', 'no-op', 'one-entry-per-message', 'paper-timeouts'],
-  ['batching', 'reordered-sends', 'no-in-reply-to'],
+  ['batching', 'reordered-sends', 'no-in-reply-to', 'placeholder-at-1'],
   ['long-timeouts', 'batching'],
 ];
 
 export interface ExpectedFailure {
   readonly stage: string;
-  /** Matches the first finding, as `rule: text`, or else the reason why the stage stopped. */
+  /** Matches the first finding, as `rule: text`, or else the stage's reason. It must also match each cause. */
   readonly says: RegExp;
   /** The variant without which the mistake has no effect. */
   readonly needs?: Variant;
 }
+
+/** The messages do not show what a node has applied, so several mistakes have only this symptom. */
+const MISSED_WRITE = /^linearizability.*missed a committed write/;
 
 export const MISTAKES = {
   // Maelstrom’s protocol
@@ -48,7 +65,7 @@ export const MISTAKES = {
   'voter-saves-nothing': { stage: 'remembers', says: /did not save its term and vote/ },
   'candidate-saves-nothing': { stage: 'remembers', says: /did not save its term/ },
   'leader-saves-nothing': { stage: 'remembers', says: /did not save its log/ },
-  'hangs-after-restart': { stage: 'remembers', says: /did not answer init/ },
+  'hangs-after-restart': { stage: 'remembers', says: /did not answer init.*loads its saved state/ },
   'keeps-match-index': { stage: 'second-term', says: /reset matchIndex|earlier term/ },
   // Figure 2, AppendEntries RPC
   'accepts-old-term': { stage: 'deposed', says: /^refuses-old-terms.*AppendEntries/ },
@@ -57,16 +74,16 @@ export const MISTAKES = {
   // it. The stage's last read then shows the mistake.
   'no-prev-term-check': {
     stage: 'conflicts',
-    says: /^checks-previous-entry|^linearizability.*checking prev_log_index/,
+    says: /^checks-previous-entry|^linearizability.*missed a committed write/,
   },
-  'accepts-every-heartbeat': { stage: 'conflicts', says: /prev_log_index/ },
+  'accepts-every-heartbeat': { stage: 'conflicts', says: MISSED_WRITE },
   'never-truncates': { stage: 'conflicts', says: /conflict/ },
   'keeps-entries-after-conflict': { stage: 'conflicts', says: /conflict/ },
   'always-truncates': { stage: 'late', says: /outdated AppendEntries/ },
   'appends-duplicates': { stage: 'late', says: /twice/ },
   'commits-past-request': {
     stage: 'conflicts',
-    says: /last entry of that request|applied/,
+    says: MISSED_WRITE,
     needs: 'empty-heartbeats',
   },
   // Figure 2, RequestVote RPC, and §5.4.1
@@ -78,13 +95,13 @@ export const MISTAKES = {
   'compares-only-last-term': { stage: 'behind', says: /^votes-for-recent-log/ },
   'compares-only-length': { stage: 'conflicts', says: /^votes-for-recent-log/ },
   'accepts-term-or-length': { stage: 'conflicts', says: /^votes-for-recent-log/ },
-  'needs-term-and-length': { stage: 'conflicts', says: /shorter log/ },
+  'needs-term-and-length': { stage: 'conflicts', says: /kept refusing to vote .* A shorter log/ },
   'refuses-equal-log': { stage: 'elects', says: /equal/ },
   'reports-current-term': { stage: 'behind', says: /^reports-own-log/ },
   'reports-commit-index': { stage: 'inherits', says: /last entry/ },
   // Figure 2, Rules for all servers
-  'applies-only-last-entry': { stage: 'conflicts', says: /Apply every entry/ },
-  'applies-uncommitted-entries': { stage: 'second-term', says: /only after it is committed/ },
+  'applies-only-last-entry': { stage: 'conflicts', says: MISSED_WRITE },
+  'applies-uncommitted-entries': { stage: 'second-term', says: MISSED_WRITE },
   'ignores-term-in-replies': {
     stage: 'deposed',
     says: /kept sending AppendEntries.*higher term in any reply/,
@@ -95,6 +112,8 @@ export const MISTAKES = {
   // Figure 2, Followers and Candidates
   'follower-never-times-out': { stage: 'elects', says: /sent no vote request/ },
   'no-timer-reset': { stage: 'elects', says: /reset its election timer/ },
+  'leader-times-out': { stage: 'elects', says: /leader must stop its election timer/ },
+  'refusal-restarts-timer': { stage: 'conflicts', says: /rightly refused .* restarting its election timer/ },
   'candidate-never-times-out': { stage: 'elects', says: /did not ask again/ },
   'retries-in-same-term': { stage: 'elects', says: /new term/ },
   'forgets-own-vote': { stage: 'one-vote', says: /already voted for itself/ },
@@ -108,8 +127,8 @@ export const MISTAKES = {
   'no-heartbeats': { stage: 'elects', says: /must send heartbeats/ },
   'answers-before-commit': { stage: 'replicates', says: /only two of the five nodes/ },
   'commits-early': { stage: 'replicates', says: /only 2 of the 3 nodes/ },
-  'does-not-count-itself': { stage: 'replicates', says: /counts itself/ },
-  'waits-for-all': { stage: 'replicates', says: /Three of five nodes are a majority/ },
+  'does-not-count-itself': { stage: 'replicates', says: /With the leader itself, 3 of 5 nodes/ },
+  'waits-for-all': { stage: 'replicates', says: /With the leader itself, 3 of 5 nodes/ },
   'never-backtracks': { stage: 'behind', says: /nextIndex/ },
   'match-index-from-own-log': { stage: 'late', says: /^committed-by-majority/ },
   'counts-old-replies': { stage: 'second-term', says: /earlier term/ },
@@ -118,6 +137,7 @@ export const MISTAKES = {
   'drops-uncommitted-entries': { stage: 'inherits', says: /^leader-append-only/ },
   // §8, Client interaction
   'new-leader-throws': { stage: 'inherits', says: /^The write .* did not succeed within 30 s/ },
+  'forwards-to-itself': { stage: 'replicates', says: /kept forwarding client requests to itself/ },
   'ignores-cas': { stage: 'replicates', says: /^The compare-and-set .* did not succeed/ },
   'checks-cas-early': { stage: 'replicates', says: /^linearizability.*cas/ },
   'followers-read-locally': { stage: 'behind', says: /^linearizability/ },

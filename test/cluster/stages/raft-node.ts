@@ -4,7 +4,7 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { Mistake, Variant } from './node-options.ts';
+import type { Mistake, Numbering, Variant } from './node-options.ts';
 
 interface Entry {
   readonly term: number;
@@ -65,6 +65,29 @@ const ELECTION_MS = has('short-timeouts')
 const HEARTBEAT_MS = ELECTION_MS / 4;
 const STATE_FILE = 'raft-state.jsonl';
 
+/** What the node adds to the paper's index in each field, and the value that it sends in place of the paper's 0. */
+type FieldNumbering = readonly [offset: number, none?: number];
+const NUMBERINGS: Record<
+  Numbering,
+  readonly [last: FieldNumbering, previous: FieldNumbering, commit: FieldNumbering]
+> = {
+  'from-0': [[-1], [-1], [-1]],
+  'placeholder-at-1': [[1], [1], [1, 0]],
+  'length-in-votes': [[1], [0], [0]],
+  'length-in-votes-and-commits': [[1], [0], [1, 0]],
+  'from-0-with-lengths': [[0], [-1], [0]],
+  'from-0-never-negative-in-votes': [[-1, 0], [-1], [-1]],
+  'length-in-appends': [[-1], [0], [-1]],
+};
+const [LAST, PREVIOUS, COMMIT] =
+  Object.entries(NUMBERINGS).find(([name]) => has(name as Numbering))?.[1] ?? [];
+const INDEX_FIELDS = [
+  ['last_log_index', LAST],
+  ['prev_log_index', PREVIOUS],
+  ['match_index', PREVIOUS],
+  ['leader_commit', COMMIT],
+] as const;
+
 let self = '';
 let peers: string[] = [];
 let lastMessageId = 0;
@@ -96,8 +119,23 @@ const lastIndex = (): number => log.length - 1;
 const termAt = (index: number): number | undefined => log[index]?.term;
 const majority = (): number => Math.floor((peers.length + 1) / 2) + 1;
 
+/** Converts the indexes of a message from the paper's numbering, which the node uses internally. */
+function encodeIndexes(body: Partial<Body>): Partial<Body> {
+  for (const [field, [offset, none = offset] = [0]] of INDEX_FIELDS)
+    if (body[field] !== undefined) body[field] = body[field] === 0 ? none : body[field] + offset;
+  return body;
+}
+
+function decodeIndexes(body: Partial<Body>): void {
+  for (const [field, [offset, none = offset] = [0]] of INDEX_FIELDS) {
+    // If "none" is also the index of the first entry, the term tells them apart.
+    const isNone = body[field] === none && (none <= offset || body.last_log_term === 0);
+    if (body[field] !== undefined) body[field] = isNone ? 0 : body[field] - offset;
+  }
+}
+
 function send(dest: string, body: object, src = self): void {
-  const line = `${JSON.stringify({ src, dest, body: { msg_id: ++lastMessageId, ...body } })}\n`;
+  const line = `${JSON.stringify({ src, dest, body: encodeIndexes({ msg_id: ++lastMessageId, ...body }) })}\n`;
   if (has('reordered-sends') && peers.includes(dest))
     setTimeout(() => process.stdout.write(line), Math.random() * 30);
   else process.stdout.write(line);
@@ -135,14 +173,16 @@ function restore(): void {
 
 function resetElectionTimer(): void {
   clearTimeout(electionTimer);
-  electionTimer = setTimeout(handleElectionTimeout, ELECTION_MS * (1 + Math.random()));
+  // With random timeouts, a timer that refusals restart expires sooner or later. Here, the longer log is always faster.
+  const spread = has('refusal-restarts-timer') && lastIndex() > 10 ? -0.5 : Math.random();
+  electionTimer = setTimeout(handleElectionTimeout, ELECTION_MS * (1 + spread));
 }
 
 function handleElectionTimeout(): void {
   resetElectionTimer();
   if (has('follower-never-times-out') && leader !== undefined) return;
   if (has('candidate-never-times-out') && role === 'candidate') return;
-  if (role !== 'leader') startElection(has('pre-vote'));
+  if (role !== 'leader' || has('leader-times-out')) startElection(has('pre-vote'));
 }
 
 function startElection(isPreVote: boolean): void {
@@ -220,8 +260,8 @@ function handleRequestVote(message: Message): void {
   if (isGranted) {
     if (!has('does-not-record-vote')) votedFor = src;
     if (!has('voter-saves-nothing')) save();
-    resetElectionTimer();
   }
+  if (isGranted || has('refusal-restarts-timer')) resetElectionTimer();
   reply(message, { type: 'request_vote_res', term, vote_granted: isGranted });
 }
 
@@ -399,6 +439,7 @@ function handleClientRequest(message: Message): void {
   const { src, body } = message;
   if (body.type === 'cas' && has('ignores-cas')) return;
   if (body.type === 'read' && readsLocally()) return reply(message, apply(body));
+  if (has('forwards-to-itself') && leader !== undefined) return send(leader, body, src);
   if (role !== 'leader') {
     if (leader === undefined || body.forwarded === true || has('no-forwarding'))
       return reply(message, { type: 'error', code: 11, text: 'not the leader' });
@@ -447,6 +488,7 @@ createInterface({ input: process.stdin })
   .on('line', (line) => {
     if (has('new-leader-throws')) console.error(`received ${line}`);
     const message = JSON.parse(line) as Message;
+    decodeIndexes(message.body);
     try {
       if (!hasThrown) HANDLERS[message.body.type]?.(message);
     } catch (error) {

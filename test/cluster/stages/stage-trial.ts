@@ -23,7 +23,7 @@ export function writeRaftNode(folder: string): string {
 }
 
 interface TrialOutcome {
-  /** True if a correct node passed, or a mistake failed the stage with the expected message. */
+  /** True if a correct node passed, or a mistake failed the stage with the expected message and no other cause. */
   readonly isExpected: boolean;
   /** What the stage told the program's author first. */
   readonly said: string;
@@ -56,7 +56,8 @@ export async function runStageTrial(
   const [result] = stdout === '' ? [] : ((JSON.parse(stdout) as { stages?: FinishedStage[] }).stages ?? []);
   if (result === undefined) return { isExpected: false, said: `exit code ${code}: ${stdout}${stderr}` };
   const said = describeResult(result);
-  const isCaught = code === 1 && result.verdict === 'failed' && expected?.says.test(said) === true;
+  const isNamed = [said, ...(result.causes ?? [])].every((text) => expected?.says.test(text));
+  const isCaught = code === 1 && result.verdict === 'failed' && isNamed;
   return { isExpected: expected ? isCaught : code === 0 && result.ok, said };
 }
 
@@ -64,7 +65,6 @@ function describeResult(result: FinishedStage): string {
   if (result.ok) return 'passed';
   const { firstFinding: finding, failure } = result;
   const accusation = result.trace !== null && result.blame === 'program' ? ` ${failure}` : '';
-  if (finding !== undefined) return `${finding.rule}: ${finding.text}${accusation}`;
-  const unmet = result.trace === null ? undefined : result.expectations.find(({ met }) => !met);
-  return failure ?? `${unmet?.text}: ${unmet?.measured}`;
+  if (finding !== undefined) return `${finding.rule}: ${result.reason}${accusation}`;
+  return result.reason ?? '';
 }

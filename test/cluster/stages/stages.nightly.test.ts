@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { TEST_SEED } from '../../support/seed.ts';
 import { runCli } from '../harness/run-cli.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
-import { MISTAKES } from './node-options.ts';
+import { MISTAKES, NUMBERINGS } from './node-options.ts';
 import { runStageTrial, writeRaftNode } from './stage-trial.ts';
 
 const folder = new ScenarioFolder();
@@ -17,6 +17,29 @@ describe('the stages for programs', () => {
       expect(await runStageTrial({ stage }, node, folder.trace(stage))).toMatchObject({ said: 'passed' });
     },
   );
+
+  // These stages wait for a commit index, and then compare it with a vote request.
+  it.each(NUMBERINGS.map((numbering, at) => [at % 2 === 0 ? 'inherits' : 'figure-8', numbering] as const))(
+    'lets a correct Raft pass the stage %s with the numbering %s',
+    async (stage, numbering) => {
+      const outcome = await runStageTrial({ stage, variants: [numbering] }, node, folder.trace(numbering));
+      expect(outcome).toMatchObject({ said: 'passed' });
+    },
+  );
+
+  it.each([
+    ['commits-old-term', 'length-in-votes'],
+    ['match-index-from-own-log', 'length-in-votes-and-commits'],
+    ['compares-only-last-term', 'from-0-never-negative-in-votes'],
+    ['refusal-restarts-timer', 'length-in-votes'],
+    ['needs-term-and-length', 'from-0'],
+    ['forwards-to-itself', 'placeholder-at-1'],
+  ] as const)('names only the mistake %s with the numbering %s', async (mistake, numbering) => {
+    const { stage, says } = MISTAKES[mistake];
+    const trial = { stage, mistake, variants: [numbering] };
+    const outcome = await runStageTrial(trial, node, folder.trace(`${mistake}-${numbering}`));
+    expect(outcome).toEqual({ isExpected: true, said: expect.stringMatching(says) });
+  });
 
   it('lets a correct Raft pass the stage storm without SIGSTOP, and says that it drew no pauses', async () => {
     vi.stubEnv('QUORUM_LAB_NO_SIGSTOP', '1');

@@ -17,7 +17,7 @@ describe('a program that cannot start', () => {
       /exited with code 7 before it answered init\.\nIts standard error ends with:\n {2}line 6\b[^]*line 25/,
     ],
     ['no-newline', /wrote a message without a newline/],
-    ['no-flush', /wrote nothing to standard output\. Flush standard output/],
+    ['no-flush', /wrote nothing to standard output\. Check that it flushes/],
   ])('is explained: %s', async (mistake, explanation) => {
     const { code, stderr } = await runCli(
       'run',

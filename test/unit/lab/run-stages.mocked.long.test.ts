@@ -44,6 +44,11 @@ describe('a stage', () => {
     ['a later attempt finds a mistake', [SETUP, FINDING], { verdict: 'failed', reason: 'n1 voted twice' }],
     ['its situation never arises', [SETUP, SETUP, SETUP], { verdict: 'inconclusive', ok: false }],
     ['the program is to blame', [TIMEOUT], { verdict: 'failed', reason: 'n1 did not ask again.' }],
+    [
+      'the messages show a cause',
+      [{ ...TIMEOUT, causes: ['n1 forwards to itself.'] }],
+      { verdict: 'failed', reason: 'n1 did not ask again. n1 forwards to itself.' },
+    ],
     ['a finding precedes a failed setup', [FINDING], { verdict: 'failed', reason: 'n1 voted twice' }],
     ['the user stops it', [{ ...SETUP, interrupted: true }], { verdict: 'interrupted' }],
     [
