@@ -13,7 +13,7 @@ import { createTraceSource } from './trace-source.ts';
 import type { ExportWriter } from './trace-source.ts';
 import { formatSupportsProtocol, isCompressedTraceName } from '../formats/model/exchange-formats.ts';
 import type { TextFormat } from '../formats/model/exchange-formats.ts';
-import { writeJepsenHistory, writeJepsenLog } from './history/history-format.ts';
+import { writeJepsenHistory } from './history/history-format.ts';
 import { ExchangeError } from '../formats/files/exchange-error.ts';
 import { writeExportAtomically, writeStandardOutput } from '../formats/files/output-file.ts';
 import type { ExportOutput } from '../formats/files/output-file.ts';
@@ -33,19 +33,13 @@ const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   perfetto: writePerfetto,
   shiviz: writeShiViz,
   jepsen: writeJepsenHistory,
-  'jepsen-log': writeJepsenLog,
 };
 
 /**
  * The formats that need every event of the run, and so cannot be exported from a trace that has discarded
  * events.
  */
-const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
-  'ndjson',
-  'etcd-ndjson',
-  'jepsen',
-  'jepsen-log',
-]);
+const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>(['ndjson', 'etcd-ndjson', 'jepsen']);
 
 /**
  * Exports a trace to a text format.

@@ -55,11 +55,6 @@ export const EXPORT_FORMAT_DESCRIPTIONS: readonly { format: TextFormat; title: s
     purpose: 'Client operations and their results, for Jepsen or any checker that reads its EDN format.',
   },
   {
-    format: 'jepsen-log',
-    title: 'Jepsen history (log)',
-    purpose: 'The same history as Jepsen log lines, without timestamps, for checkers that read such logs.',
-  },
-  {
     format: 'csv',
     title: 'One table (CSV)',
     purpose: 'For spreadsheets and notebooks.',

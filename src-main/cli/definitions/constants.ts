@@ -14,16 +14,7 @@ export const QUERY_ROWS_MAX = 1_000_000;
 // The modules that own the following values are too slow to load for the help. A test compares each with its source.
 export const PROTOCOL_IDS = ['raft', 'paxos', 'basic-paxos'];
 export const SERVER_SYSTEM_IDS = ['etcd', 'consul', 'nomad'];
-export const EXPORT_FORMATS = [
-  'qlab',
-  'ndjson',
-  'etcd-ndjson',
-  'perfetto',
-  'shiviz',
-  'csv',
-  'jepsen',
-  'jepsen-log',
-];
+export const EXPORT_FORMATS = ['qlab', 'ndjson', 'etcd-ndjson', 'perfetto', 'shiviz', 'csv', 'jepsen'];
 export const IMPORT_FORMATS = [
   'ndjson',
   'etcd-ndjson',

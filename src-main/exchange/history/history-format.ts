@@ -1,6 +1,6 @@
 /**
- * Exports client calls and faults as a Jepsen history, either as one EDN map per line or as lines of Jepsen's
- * log. Values are written as `[key value]` pairs, as in Jepsen's `independent` tests, but an imported history
+ * Exports client calls and faults as a Jepsen history, with one EDN map per line.
+ * Values are written as `[key value]` pairs, as in Jepsen's `independent` tests, but an imported history
  * keeps its original values.
  *
  * A Jepsen process runs one operation at a time and cannot be reused after an unknown outcome, so the client
@@ -64,20 +64,6 @@ export function writeJepsenHistory(from: TraceSource, output: ExportOutput): voi
     if (key !== undefined) map.set(':key', key);
     for (const [name, entry] of more) map.set(`:${name}`, entry);
     output.write(`${writeEdn(map)}\n`);
-  }
-}
-
-export function writeJepsenLog(from: TraceSource, output: ExportOutput): void {
-  for (const { process, type, f, key, value, error } of historyOf(from)) {
-    // A log line has no field for a key.
-    const words = [
-      process,
-      new EdnKeyword(type),
-      toKeywordOrString(f),
-      key === undefined ? value : [key, value],
-    ];
-    if (error !== undefined) words.push(error);
-    output.write(`INFO  jepsen.util - ${words.map(writeEdn).join('\t')}\n`);
   }
 }
 

@@ -10,7 +10,6 @@ export const EXPORT_FORMATS = [
   'shiviz',
   'csv',
   'jepsen',
-  'jepsen-log',
 ] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 /** The export formats that are written as lines of text. */
@@ -70,7 +69,6 @@ const FILE_EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
   shiviz: '.shiviz.log',
   csv: '.csv',
   jepsen: '.history.edn',
-  'jepsen-log': '.jepsen.log',
 };
 
 /** True if an export to a file with this name is a compressed trace. */

@@ -131,7 +131,7 @@ it.each([
 
 it('gives the reason for an exported history file', async () => {
   const file = await record((run) => [run.outside(A), run.get('a', 'x')]);
-  expect((await callCli('check-history', folder.exportedFile(file, 'jepsen-log'))).stderr).toContain(
+  expect((await callCli('check-history', folder.exportedFile(file, 'jepsen'))).stderr).toContain(
     'an outside client',
   );
 });

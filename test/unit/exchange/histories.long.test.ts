@@ -168,19 +168,16 @@ describe('a Jepsen or Maelstrom history', () => {
 });
 
 describe('an exported client history', () => {
-  it.each(['jepsen', 'jepsen-log'] as const)(
-    'is imported again with the same operations from %s',
-    async (format) => {
-      const { out } = await folder.imported(folder.exportedFile(simulated, format));
-      const before = operationsOf(simulated);
-      expect(before.length).toBeGreaterThan(10);
-      expect(brief(operationsOf(out))).toEqual(
-        brief(
-          before.map((row) => (row.call === 'get' && row.outcome === 'ok' ? row : { ...row, result: null })),
-        ),
-      );
-    },
-  );
+  it('is imported again with the same operations', async () => {
+    const { out } = await folder.imported(folder.exportedFile(simulated, 'jepsen'));
+    const before = operationsOf(simulated);
+    expect(before.length).toBeGreaterThan(10);
+    expect(brief(operationsOf(out))).toEqual(
+      brief(
+        before.map((row) => (row.call === 'get' && row.outcome === 'ok' ? row : { ...row, result: null })),
+      ),
+    );
+  });
 
   it('marks a cas whose comparison failed, with or without redaction', () => {
     const unequal = operationsOf(simulated).filter(
@@ -188,10 +185,9 @@ describe('an exported client history', () => {
     );
     expect(unequal.length).toBeGreaterThan(0);
     for (const redact of [false, true])
-      for (const format of ['jepsen', 'jepsen-log'] as const)
-        expect(
-          folder.exported(simulated, format, { redact }).match(/:fail\b.*:cas\b.*"compared unequal"/g),
-        ).toHaveLength(unequal.length);
+      expect(
+        folder.exported(simulated, 'jepsen', { redact }).match(/:fail\b.*:cas\b.*"compared unequal"/g),
+      ).toHaveLength(unequal.length);
   });
 
   it('is imported again with the faults of the run, as far as the format can express them', async () => {
@@ -206,9 +202,6 @@ describe('an exported client history', () => {
     expect(imported).toEqual(
       faults.map((fault) => ({ ...fault, fromNs: near(fault.fromNs), toNs: near(fault.toNs) })),
     );
-    const log = await folder.imported(folder.exportedFile(simulated, 'jepsen-log'));
-    const brief = (file: string) => faultsOf(file).map(({ type, targets }) => [type, targets]);
-    expect(brief(log.out)).toEqual(brief(simulated));
   });
 
   it('is unchanged if the history was imported', async () => {

@@ -38,7 +38,6 @@ async function checkEveryRoute(ending: string, text: string): Promise<string[]> 
     await checkFile(file),
     (await checkTrace(out)).linearizability.verdict,
     await checkFile(folder.exportedFile(out, 'jepsen')),
-    await checkFile(folder.exportedFile(out, 'jepsen-log')),
   ];
 }
 
