@@ -3,9 +3,7 @@ import { existsSync } from 'node:fs';
 import { assertReplaceable, type EarlierOutput } from '../formats/files/assert-replaceable.ts';
 import { readFileHead } from '../trace/reader/compressed-header.ts';
 
-/** The second form is a figure without an embedded font. */
-const OWN_PDF =
-  /^%PDF-1\.\d\n(?:.*\n\d+ 0 obj\n<<\n\/Type \/QuorumLabFigure\n|1 0 obj\n<< \/Type \/Catalog \/Pages 2 0 R >>\n)/;
+const OWN_PDF = /^%PDF-1\.\d\n.*\n\d+ 0 obj\n<<\n\/Type \/QuorumLabFigure\n/;
 const OWN_SVG = /^<svg [^>]* font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round">\n<title>/;
 /** Only the lab's own figures count. Another PDF may be a whole paper. */
 export const EARLIER_FIGURE = beginsWith(
@@ -22,10 +20,6 @@ export const EARLIER_FIGURE_CHOICE = beginsWith(
   /^\{\s*"format": "quorum-lab\/figure-choice"/,
 );
 
-/** The content of a CSV file shows only that it is text, so its name counts too. */
-export const EARLIER_GRADES: EarlierOutput = (file) =>
-  beginsWith('a CSV file', /\.csv$/i.test(file) ? /^[^\0]*$/ : /^seat,name,/)(file);
-
 /** Checks the flag `--trace`, if it was given. */
 export async function assertTraceReplaceable(
   { trace, force }: { readonly trace?: string | undefined; readonly force?: boolean },
@@ -37,7 +31,8 @@ export async function assertTraceReplaceable(
   assertReplaceable({ file: trace, inputs, force, earlier: EARLIER_TRACE });
 }
 
-function beginsWith(kind: string, pattern: RegExp): EarlierOutput {
+/** Recognizes a file by its first kilobyte. */
+export function beginsWith(kind: string, pattern: RegExp): EarlierOutput {
   return (file) =>
     pattern.test(new TextDecoder().decode(readFileHead(file))) ? undefined : `exists, and is not ${kind}`;
 }

@@ -31,7 +31,7 @@ import {
 import { readText, JSON_CHARS_MAX } from '../scenarios/text-file.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import { saveFinishedText } from '../runtime/finished-work.ts';
-import { addBomIfNeeded, toTerminalSafeCsv } from '../text/csv.ts';
+import { toTerminalSafeCsv } from '../text/csv.ts';
 import { isTraceName } from '../formats/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
 import { formatTimestamp } from '../text/time-format.ts';
@@ -41,7 +41,7 @@ import { withTraceReader } from './traces/trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 import type { UngradedTrace } from './json/exercise-json.ts';
 import { assertReplaceable } from '../formats/files/assert-replaceable.ts';
-import { EARLIER_GRADES } from './earlier-outputs.ts';
+import { EARLIER_GRADES, formatGradesFile } from './grades-file.ts';
 
 export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
@@ -104,7 +104,7 @@ export async function gradeFiles(
   const table = csv === undefined ? '' : formatResultsAsCsv(rows, each);
   if (csv === '-') process.stdout.write(toTerminalSafeCsv(table));
   else if (csv !== undefined) {
-    saveFinishedText(path.resolve(csv), addBomIfNeeded(table));
+    saveFinishedText(path.resolve(csv), formatGradesFile(table));
     printProgress(`Wrote the table to ${csv}`);
   }
   if (csv !== undefined)

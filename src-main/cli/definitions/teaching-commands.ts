@@ -61,7 +61,7 @@ function addExerciseCommand(program: LabCommand): void {
     .argument('<files...>', 'traces, results files, or folders that contain them')
     .option('--exercise <file>', 'grade attempts against your own exercise or pack file')
     .option('--csv <file>', 'write a CSV table to this file; - for standard output')
-    .force('the file of --csv even if it is not a CSV file')
+    .force('the file of --csv even if you wrote or edited it')
     .addOption(
       new Option('--each <what>', 'write one CSV row per exercise or per objective').choices([
         'exercise',

@@ -1,4 +1,6 @@
 /** The `--figure` options of `quorum-lab experiment`, which write a figure and its data. */
+import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import {
   COLUMN_WIDTHS,
@@ -112,11 +114,18 @@ function replaceExtension(file: string, extension: string): string {
   return file.replace(/\w+$/, extension);
 }
 
+/** A figure stores the checksum of its data, so a CSV file that the user wrote or edited is not taken for it. */
 function isDataOf(figures: readonly string[]): EarlierOutput {
-  return () =>
-    figures.some((figure) => EARLIER_FIGURE(figure) === undefined)
-      ? undefined
-      : 'exists, and is not the data of this figure';
+  return (file) => {
+    const checksum = computeChecksum(readFileSync(file));
+    const isOwn = (figure: string): boolean =>
+      EARLIER_FIGURE(figure) === undefined && readFileSync(figure).includes(checksum);
+    return figures.some(isOwn) ? undefined : 'exists, and is not the unedited data of this figure';
+  };
+}
+
+function computeChecksum(data: string | Uint8Array): string {
+  return hash('sha256', data);
 }
 
 function parseScale(flag: string, given: string | undefined): FigureRequest['xScale'] {
@@ -208,7 +217,10 @@ export async function writeFigure(
   assertReplaceable({ file: dataFile, force, text: data, earlier: isDataOf([file]) });
   const render = /\.pdf$/i.test(file) ? renderPdf : renderFigureSvg;
   try {
-    writeFileAtomically(file, await render(drawFigure(figure, layout)));
+    writeFileAtomically(
+      file,
+      await render({ ...drawFigure(figure, layout), dataChecksum: computeChecksum(data) }),
+    );
     writeFileAtomically(dataFile, data);
   } catch (cause) {
     throw (

@@ -31,6 +31,8 @@ export interface PointTarget {
 }
 
 export interface Drawing {
+  /** Identifies the CSV file that is written beside the figure, in hexadecimal digits. */
+  readonly dataChecksum?: string;
   readonly title: string;
   readonly width: number;
   readonly height: number;

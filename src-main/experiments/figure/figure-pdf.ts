@@ -21,7 +21,7 @@ export async function renderFigurePdf(drawing: Drawing, font: Uint8Array): Promi
   const info = { Title: drawing.title, Creator: 'Quorum Lab', CreationDate: new Date(0) };
   const pdf = new PDFDocument({ autoFirstPage: false, font, info });
   // The command line recognises its own figures by this first object.
-  pdf.ref({ Type: 'QuorumLabFigure' }).end();
+  pdf.ref({ Type: 'QuorumLabFigure', ...(drawing.dataChecksum && { Data: drawing.dataChecksum }) }).end();
   pdf.addPage({ size: [drawing.width, drawing.height] }).lineJoin('round');
   for (const path of drawing.paths) drawPath(pdf, path);
   for (const text of drawing.texts) drawText(pdf, text);

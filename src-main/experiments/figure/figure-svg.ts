@@ -30,7 +30,7 @@ export function toSvgText({ text, at, size, anchor, upright }: TextMark): Record
   };
 }
 
-export function renderFigureSvg({ title, width, height, paths, texts }: Drawing): string {
+export function renderFigureSvg({ title, dataChecksum, width, height, paths, texts }: Drawing): string {
   const write = (attributes: Record<string, string>): string =>
     Object.entries(attributes)
       .map(([name, value]) => `${name}="${escapeMarkup(value)}"`)
@@ -38,6 +38,7 @@ export function renderFigureSvg({ title, width, height, paths, texts }: Drawing)
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}pt" height="${height}pt" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round">`,
     `<title>${escapeMarkup(title)}</title>`,
+    ...(dataChecksum === undefined ? [] : [`<metadata>data ${dataChecksum}</metadata>`]),
     '<rect width="100%" height="100%" fill="#ffffff"/>',
     ...paths.map((path) => `<path ${write(toSvgPath(path))}/>`),
     ...texts.map((text) => `<text ${write(toSvgText(text))}>${escapeMarkup(text.text)}</text>`),
