@@ -80,7 +80,7 @@ it('keeps the identity in another folder, and after an edit that cannot affect a
   expect(hashTrialSources(at('src-main'))).toBe(hashTrialSources(path.join(root, 'src-main')));
 });
 
-it('reuses the trials of a build, and only shows them after an edit', async () => {
+it('reuses the trials of a build, and after an edit shows them only on request', async () => {
   const before = JSON.parse((await runCli(...STUDY, '--trials=3', '--out', at('study'))).stdout);
   expect(before.reuse).toBeUndefined();
   const resumed = JSON.parse((await lab(...STUDY, '--out=study')).stdout);
@@ -88,7 +88,7 @@ it('reuses the trials of a build, and only shows them after an edit', async () =
   await lab(...STUDY, '--shard=1/2', '--out=shard-1');
 
   doubleTimeouts();
-  const shown = await lab(...STUDY, '--out=study', '--figure=figure.svg');
+  const shown = await lab('experiment', '--json', '--out=study', '--figure=figure.svg');
   expect(shown.stderr).toContain('or an edited one, ran these trials');
   expect(readFileSync(at('figure.svg'), 'utf8')).toContain('edited');
   expect(JSON.parse(shown.stdout)).toMatchObject({
@@ -97,7 +97,7 @@ it('reuses the trials of a build, and only shows them after an edit', async () =
     corrections: { measures: [] },
   });
   const refusal = { code: 2, stdout: '', stderr: expect.stringContaining('an edited one') };
-  expect(await lab(...STUDY, '--out=study', '--trials=5')).toMatchObject(refusal);
+  expect(await lab(...STUDY, '--out=study')).toMatchObject(refusal);
   await lab(...STUDY, '--shard=2/2', '--out=shard-2');
   expect(await lab('experiment', 'merge', 'shard-1', 'shard-2', '--out=merged')).toMatchObject(refusal);
   const edited = JSON.parse((await lab(...STUDY, '--out=other')).stdout);

@@ -11,8 +11,7 @@ import { callCli, captureCli } from '../support/call-cli.ts';
 import { root } from './harness/run-cli.ts';
 
 const SAMPLES = path.join(root, 'test/golden/releases');
-const [FAILOVER, THROUGHPUT] = [path.join(SAMPLES, 'failover.yaml'), path.join(SAMPLES, 'throughput.yaml')];
-const LATENCY = ['election-latency', '--only=range=150-300', '--trials=4', '--quantiles=50'];
+const FAILOVER = path.join(SAMPLES, 'failover.yaml');
 /** The medians are those that the releases printed. */
 const ELECTIONS = [{ p50: 1670.101221 }, { p50: 1778.609988 }];
 const RELEASES = ['00fe8b83', 'aa1083f2'];
@@ -71,16 +70,16 @@ describe.each(RELEASES.flatMap((release) => [false, true].map((isChanged) => ({ 
         run('experiment', ...args, '--workers=1', '--out', at(`experiments/${out}`));
 
       const failover = { points: ELECTIONS, system: { version: '0.1.0' }, ...changes };
-      const whole = await print('failover/whole', FAILOVER, '--figure', at('figure.svg'));
+      const whole = await print('failover/whole', '--figure', at('figure.svg'));
       expect(whole).toMatchObject(failover);
       expect(readFileSync(at('figure.csv'), 'utf8')).toContain('1670.1');
-      expect(await print('failover/shard-1', FAILOVER, '--shard=1/2')).toMatchObject({
+      expect(await print('failover/shard-1')).toMatchObject({
         trials: 4,
         ...changes,
       });
       expect(whole.stderr.match(/^warning: /gm)).toHaveLength(1);
-      expect(await print('throughput/shard-1', THROUGHPUT, '--shard=1/2')).toMatchObject(corrections);
-      const latency = await print('election-latency/whole', ...LATENCY);
+      expect(await print('throughput/shard-1')).toMatchObject(corrections);
+      const latency = await print('election-latency/whole');
       expect(latency).toMatchObject({ points: [{ p50: 172.61936400000002 }] });
 
       expect(
@@ -120,10 +119,12 @@ describe.each(RELEASES.flatMap((release) => [false, true].map((isChanged) => ({ 
 );
 
 it('names the built-in files that have changed since the same code ran the trials, and adds none', async () => {
-  const args = ['experiment', FAILOVER, '--workers=1', '--json', '--out', path.join(folder, 'same-code')];
-  const { points } = JSON.parse((await callCli(...args)).stdout);
-  const { stdout, stderr } = await captureCli(() => later.main(args));
+  const flags = ['--workers=1', '--json', '--out', path.join(folder, 'same-code')];
+  const { points } = JSON.parse((await callCli('experiment', FAILOVER, ...flags)).stdout);
+  const { stdout, stderr } = await captureCli(() => later.main(['experiment', ...flags]));
   expect(JSON.parse(stdout)).toMatchObject({ points, reuse: { ran: 0 } });
   expect(stderr).toContain('the profile nomad and the scenario leader-crash have changed');
-  expect((await captureCli(() => later.main([...args, '--trials=6']))).code).toBe(2);
+  const refused = await captureCli(() => later.main(['experiment', FAILOVER, ...flags]));
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('experiment --out ') });
+  expect(refused.stdout).not.toContain('p50');
 });

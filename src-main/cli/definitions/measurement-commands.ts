@@ -19,8 +19,8 @@ function addExperimentCommand(program: LabCommand): void {
     .summary('Run a scenario many times and print statistics')
     .description('Run a scenario many times over a grid of parameters and print statistics.')
     .argument(
-      '<experiment>',
-      'an experiment file, the name of a built-in experiment, claims to measure the built-in claims, or merge to join shards',
+      '[experiment]',
+      'an experiment file, the name of a built-in experiment, claims to measure the built-in claims, or merge to join shards; leave it out to print the results in --out',
     )
     .argument('[folders...]', 'after merge: the folders of the shards to join')
     .option(
@@ -63,6 +63,7 @@ function addExperimentCommand(program: LabCommand): void {
     .examples(
       'experiment election-latency --trials 1000',
       'experiment raft-and-paxos --figure figure.pdf',
+      'experiment --out study --figure figure.svg',
       'experiment merge shard-1 shard-2 --out merged',
     )
     .manual('experiments')

@@ -6,7 +6,7 @@ import { describeEnvironment } from '../../scenarios/header.ts';
 import { FileError, withPinnedTexts } from '../../scenarios/text-file.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import { readReportScope } from '../../experiments/results/outcome.ts';
-import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
+import { ExperimentResultsDatabase, withStoredResults } from '../../experiments/results/saved-results.ts';
 import {
   createExperimentSchema,
   switchExperimentEngine,
@@ -47,14 +47,16 @@ import type { ExperimentFlags } from './experiment-flags.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
 import { getMinSampleSize } from '../../experiments/statistics/quantiles.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
+import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
 import { EARLIER_TRACE } from '../earlier-trace.ts';
 import { parseTrialTracePath } from '../../experiments/trials/trial.ts';
 
 export async function runExperimentCommand(
-  name: string,
+  name: string | undefined,
   folders: readonly string[],
   flags: ExperimentFlags,
 ): Promise<number> {
+  if (name === undefined) return reportStoredResults(flags);
   if (folders.length > 0 && name !== 'merge')
     throw new UsageError(
       `Unexpected argument "${folders[0]}": too many arguments. Only merge takes folders.`,
@@ -65,7 +67,9 @@ export async function runExperimentCommand(
   try {
     return await (submission ? withPinnedTexts(new Map(submission.files), start) : start());
   } catch (error) {
-    throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
+    throw error instanceof ResultsFileError || error instanceof FileError
+      ? offerStoredResults(error, flags)
+      : error;
   }
 }
 
@@ -97,15 +101,18 @@ async function experiment(
     });
     return 0;
   }
-  const source = readSource();
-  try {
-    return await run(source, shard, threads, flags, submission);
-  } catch (error) {
-    const isRefusal = error instanceof FileError || error instanceof ResultsFileError;
-    const code = isRefusal ? await reportStoredResults(source, shard, flags) : undefined;
-    if (code === undefined) throw error;
-    return code;
-  }
+  return run(readSource(), shard, threads, flags, submission);
+}
+
+/** Adds to a refusal how to see the results that the output folder already has. */
+function offerStoredResults(error: Error, { out }: ExperimentFlags): UsageError {
+  const hasResults =
+    out !== undefined && withStoredResults(out, (saved) => saved.summary('').state === 'complete');
+  const offer = hasResults
+    ? `
+To print or export the stored results, run: ${formatCliCommand(`experiment --out ${quoteForShell(out)}`)}`
+    : '';
+  return new UsageError(error.message + offer, { cause: error });
 }
 
 /** Validates the experiment and the flags against today's profiles, scenarios and installed systems. */

@@ -11,45 +11,25 @@ import { expandScenarioTexts } from '../trials/grid-points.ts';
 import { areEquivalentScenarios } from '../trials/scenario-texts.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 
-/** @param experiment The name of a built-in experiment that the caller knows to have changed. */
-export function findChanges(saved: ExperimentResultsDatabase, experiment?: string): ResultChanges {
+export function findChanges(saved: ExperimentResultsDatabase): ResultChanges {
   const { corrections } = saved;
   if (corrections !== undefined) return { corrections };
   const { fields } = saved;
   const changed: ChangedFile[] = listChangedProfiles(saved.asked.profiles);
   const scenario = getBuiltInScenarioName(fields);
-  if (scenario !== undefined && !hasStoredScenarios(saved, fields, ''))
+  if (scenario !== undefined && !hasStoredScenarios(saved, fields))
     changed.push({ kind: 'scenario', name: scenario });
-  const name = experiment ?? findChangedExperiment(saved);
+  const name = findChangedExperiment(saved);
   if (name !== undefined) changed.push({ kind: 'experiment', name });
   return changed.length > 0 ? { changed } : {};
 }
 
-/**
- * True if an experiment file describes the stored trials, whatever has changed in the built-in files that it names.
- * The engine and the measures are not compared, because flags can override them.
- *
- * @param folder The folder for resolving the path of a scenario.
- */
-export function describesStoredTrials(
-  saved: ExperimentResultsDatabase,
-  fields: ExperimentFields,
-  folder: string,
-): boolean {
+/** True if a built-in experiment file describes the stored trials, whatever has changed in the files that it names. */
+function isStoredExperiment(saved: ExperimentResultsDatabase, fields: ExperimentFields): boolean {
   const areSame = (...names: (keyof ExperimentFields)[]): boolean =>
     names.every((name) => isDeepStrictEqual(fields[name], saved.fields[name]));
-  if (!areSame('seed', 'disks', 'checkRules', 'grid')) return false;
-  const namesFile = typeof fields.scenario === 'string' && getBuiltInScenarioName(fields) === undefined;
-  return (!namesFile && areSame('scenario', 'with')) || hasStoredScenarios(saved, fields, folder);
-}
-
-/** Like {@link describesStoredTrials}, but the engine and the measures of both files must match too. */
-export function isStoredExperiment(saved: ExperimentResultsDatabase, fields: ExperimentFields): boolean {
-  return (
-    describesStoredTrials(saved, fields, '') &&
-    fields.engine === saved.fields.engine &&
-    isDeepStrictEqual(fields.measures, saved.fields.measures)
-  );
+  if (!areSame('seed', 'disks', 'checkRules', 'grid', 'engine', 'measures')) return false;
+  return areSame('scenario', 'with') || hasStoredScenarios(saved, fields);
 }
 
 function findChangedExperiment(saved: ExperimentResultsDatabase): string | undefined {
@@ -64,13 +44,9 @@ function getBuiltInScenarioName({ scenario }: ExperimentFields): string | undefi
 }
 
 /** False if the scenario that the fields name has changed or no longer exists. */
-function hasStoredScenarios(
-  saved: ExperimentResultsDatabase,
-  fields: ExperimentFields,
-  folder: string,
-): boolean {
+function hasStoredScenarios(saved: ExperimentResultsDatabase, fields: ExperimentFields): boolean {
   try {
-    return areEquivalentScenarios(expandScenarioTexts(fields, folder), saved.scenarios);
+    return areEquivalentScenarios(expandScenarioTexts(fields, ''), saved.scenarios);
   } catch (error) {
     if (error instanceof FileError) return false;
     throw error;

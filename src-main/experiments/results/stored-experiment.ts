@@ -13,7 +13,7 @@ import { buildOutline } from './stored-outline.ts';
  * parse its text.
  */
 export function loadStoredExperiment(saved: ExperimentResultsDatabase): Experiment {
-  const outline = buildOutline(saved, saved.fields);
+  const outline = buildOutline(saved);
   const points = outline.points.map(({ system, ...point }, at): ExperimentGridPoint => {
     const scenario = readStoredScenario(`point ${at} in ${saved.file}`, point.text);
     return {

@@ -10,12 +10,12 @@ import { uncapitalize } from '../../text/words.ts';
 /** Returns the outline with the settings of the most recent run. */
 export function readStoredOutline(saved: ExperimentResultsDatabase): ExperimentOutline {
   const { trials, chosen, quantiles, measures } = saved.asked;
-  return { ...buildOutline(saved, saved.fields), trials, chosen, quantiles, measures };
+  return { ...buildOutline(saved), trials, chosen, quantiles, measures };
 }
 
-/** Returns the stored grid points, engine and seed, with the other settings of an experiment file. */
-export function buildOutline(saved: ExperimentResultsDatabase, fields: ExperimentFields): ExperimentOutline {
-  const { head, scenarios, systems } = saved;
+/** Returns the stored grid points, engine and seed, with the other settings of the stored experiment file. */
+export function buildOutline(saved: ExperimentResultsDatabase): ExperimentOutline {
+  const { head, scenarios, systems, fields } = saved;
   const { grid = {}, published } = fields;
   const combinations = expandGrid(grid);
   const curves = findPublishedCurveSet(fields)?.curves;

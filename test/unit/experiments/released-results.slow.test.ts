@@ -78,6 +78,17 @@ describe.each(SAMPLES)('%s', (sample) => {
     expect(outcome.corrections?.reasons[0]?.code).toBe('other-version');
   });
 
+  it('prints on the command line', async () => {
+    const { code, stdout, stderr } = await callCli(
+      'experiment',
+      '--json',
+      '--out',
+      path.dirname(copySample(sample).file),
+    );
+    expect(code, stderr).not.toBe(2);
+    expect(JSON.parse(stdout).reuse).toMatchObject({ ran: 0 });
+  });
+
   it('takes no trials, replays none, and stays as it is', async () => {
     const { id, file } = copySample(sample);
     const saved = open(file);
@@ -128,13 +139,13 @@ it.each(['aa1083f2 stall', '517e0098 delay'])(
     const { out, file } = copySample(`${sample}/whole`);
     const name = sample.split(' ')[1] ?? '';
     chmodSync(file, 0o444);
-    const { code, stdout, stderr } = await runExperiment(name, out);
+    const { code, stdout, stderr } = await callCli('experiment', '--json', '--out', out);
     expect([code, stderr]).toEqual([
       0,
       expect.stringMatching(/^warning: Another version of Quorum Lab, or .*\n$/),
     ]);
     expect(JSON.parse(stdout).reuse).toEqual({ reused: select(file, 'SELECT 1 FROM trial').length, ran: 0 });
-    expect(await runExperiment(name, out, '--trials=6')).toMatchObject({
+    expect(await runExperiment(name, out)).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(OTHER_CODE),
     });

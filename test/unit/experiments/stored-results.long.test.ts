@@ -1,4 +1,4 @@
-/** Tests which commands are answered from the stored trials of an experiment that has changed since. */
+/** Tests which commands print the stored trials of an experiment that has changed since. */
 import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -57,34 +57,56 @@ function storeResults(source: string, assignments: string): string {
   return root;
 }
 
-function runEdited(from: string, to: string, ...flags: string[]) {
+/** Returns the folder of results whose profile has changed. */
+function storeStudy(assignment = `asked = json_set(asked, '$.profiles.raft-paper', 'earlier')`): string {
   writeFiles();
-  const root = storeResults(study, `asked = json_set(asked, '$.profiles.raft-paper', 'earlier')`);
-  writeFiles(from, to);
-  return callCli('experiment', study, '--json', '--out', path.join(root, ID), ...flags);
+  return path.join(storeResults(study, assignment), ID);
 }
 
-it('prints a part of the stored trials, also after the scenario was reworded', async () => {
-  const { stdout } = await runEdited('A crash', 'One crash', '--only=nodes=5', '--trials=3');
+it('prints a part of the stored trials without the file', async () => {
+  const { stdout } = await callCli(
+    'experiment',
+    '--json',
+    '--out',
+    storeStudy(),
+    '--only=nodes=5',
+    '--trials=3',
+  );
   expect(JSON.parse(stdout)).toMatchObject({
     points: [{ nodes: 5, trials: 3, max: 3 }],
     changed: [{ kind: 'profile', name: 'raft-paper' }],
   });
 });
 
+it('prints no old number for the file, and says how to see them', async () => {
+  const out = storeStudy();
+  const { code, stdout, stderr } = await callCli('experiment', study, '--out', out);
+  expect([code, stdout]).toEqual([2, '']);
+  expect(stderr).toMatch(
+    /contains results of[^]*To print or export the stored results, run: .*experiment --out /,
+  );
+});
+
+it('prints the trials of an interrupted experiment up to the first gap, and fails', async () => {
+  const out = storeStudy('finished_at = NULL, pid = NULL; DELETE FROM trial WHERE point = 1 AND trial = 3');
+  const { code, stdout, stderr } = await callCli('experiment', '--json', '--out', out);
+  expect(JSON.parse(stdout).points).toMatchObject([{ trials: 4 }, { trials: 2, max: 2 }]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining('was interrupted after 7 trials')]);
+});
+
 it.each([
-  ['seed: 1', 'seed: 2'],
-  ['seed: 1', 'engine: process'],
-  ['trials: 4', 'trials: 5'],
-  ['[3, 5]', '[3, 7]'],
-  ['detection', 'campaign'],
-  ['after: 1s', 'after: 2s'],
-  ['raft-paper', 'etcd'],
-])('prints nothing if the user has changed "%s" to "%s"', async (from, to) => {
-  expect(await runEdited(from, to)).toMatchObject({
+  ['--trials=5', 'has 4 of 5 trials for nodes=3'],
+  ['--engine=process', 'no trial runs. Remove --engine'],
+])('refuses %s without the file', async (flag, message) => {
+  expect(await callCli('experiment', '--out', storeStudy(), flag)).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('contains results of'),
+    stderr: expect.stringContaining(message),
   });
+});
+
+it('names the folders that have results', async () => {
+  const out = storeStudy();
+  expect((await callCli('experiment', '--out', path.dirname(out))).stderr).toContain(`such as ${out}`);
 });
 
 it('tells the window that a built-in experiment has changed', async () => {
