@@ -1,6 +1,5 @@
 /** Converts a question about Raft or Paxos to terms, so that different ways to ask it get the same terms. */
-import { stemmer } from 'stemmer';
-import { toSearchWords } from './search-terms.ts';
+import { toSearchWords, toStem } from './search-terms.ts';
 
 /** Words that questions contain whatever they are about. */
 const FILLERS: ReadonlySet<string> = new Set(
@@ -163,7 +162,7 @@ const EXPRESSIONS: readonly (readonly [RegExp, string])[] = [
 ];
 
 const TERM_BY_STEM: ReadonlyMap<string, string> = new Map(
-  SAME_MEANING.map((group) => group.split(' ').map(stemmer)).flatMap((stems) =>
+  SAME_MEANING.map((group) => group.split(' ').map(toStem)).flatMap((stems) =>
     stems.map((stem) => [stem, stems[0] ?? stem]),
   ),
 );
@@ -179,7 +178,7 @@ export const TOPICS = ['raft', 'paxos'] as const;
 type Topic = (typeof TOPICS)[number];
 const PRODUCTS = ['etcd', 'consul', 'nomad', 'vault', 'hashicorp', 'tikv', 'cockroachdb', 'kubernetes'];
 const DETAIL_TERMS: ReadonlySet<string> = new Set(
-  ['two', 'three', 'four', 'five', 'six', 'seven', ...PRODUCTS].map(stemmer),
+  ['two', 'three', 'four', 'five', 'six', 'seven', ...PRODUCTS].map(toStem),
 );
 const NAME_WORDS_MAX = 3;
 /** A query of this many words describes a situation, even without a question mark. */
@@ -191,7 +190,7 @@ export type CompoundNames = ReadonlyMap<string, string>;
 /** Finds the names that a text writes in camel case or with hyphens, such as `prevLogTerm` and `no-op`. */
 export function findCompoundNames(text: string): CompoundNames {
   const names = text.match(/\b[A-Za-z][a-z]+(?:[A-Z][a-z]+|-[A-Za-z]+)+\b/g) ?? [];
-  return new Map(names.map((name) => [stemmer(name.replaceAll('-', '')), splitName(name)]));
+  return new Map(names.map((name) => [toStem(name.replaceAll('-', '')), splitName(name)]));
 }
 
 function splitName(text: string): string {
@@ -201,14 +200,14 @@ function splitName(text: string): string {
 /** A compound name gives a term of its own and the terms of its words, however it is written. */
 export function toTerms(text: string, names: CompoundNames): string[] {
   const plain = EXPRESSIONS.reduce((all, [from, to]) => all.replaceAll(from, to), splitName(text));
-  const expanded = plain.replaceAll(/\p{L}+/gu, (word) => names.get(stemmer(word)) ?? word);
+  const expanded = plain.replaceAll(/\p{L}+/gu, (word) => names.get(toStem(word)) ?? word);
   const words = expanded.match(/[\p{L}\p{N}]+/gu) ?? [];
   const compounds = words.flatMap((_, at) =>
-    Array.from({ length: NAME_WORDS_MAX - 1 }, (_, more) => stemmer(words.slice(at, at + more + 2).join(''))),
+    Array.from({ length: NAME_WORDS_MAX - 1 }, (_, more) => toStem(words.slice(at, at + more + 2).join(''))),
   );
   const stems = toSearchWords(expanded)
     .filter((word) => !FILLERS.has(word))
-    .map(stemmer);
+    .map(toStem);
   return [
     ...stems.map((stem) => TERM_BY_STEM.get(stem) ?? stem),
     ...new Set(compounds.filter((one) => names.has(one))),

@@ -1,18 +1,19 @@
 /** The search of Help: a full-text index of the manual's sections, combined with the demonstrations. */
 import MiniSearch, { type SearchResult } from 'minisearch';
-import { stemmer } from 'stemmer';
 import type { Demonstration, HelpPageSummary } from '../../../src-main/api/index.ts';
 import { guessSubject } from './consensus-terms.ts';
 import { DemonstrationIndex } from './demonstration-index.ts';
+import { addGlossaryTerms, readGlossarySynonyms, type GlossarySynonym } from './glossary-synonyms.ts';
 import { parseHelpLink } from './help-link.ts';
 import { findUnknownSubject } from './missing-subject.ts';
-import { listSynonyms, toSearchWords } from './search-terms.ts';
+import { listSynonyms, toSearchWords, toStem } from './search-terms.ts';
 import type { HelpSection } from './sections.ts';
 
 export interface HelpIndex {
   readonly sections: ReadonlyMap<string, HelpSection>;
   readonly terms: MiniSearch<HelpSection>;
   readonly demonstrations: DemonstrationIndex;
+  readonly synonyms: readonly GlossarySynonym[];
 }
 
 interface SectionResult extends HelpSection {
@@ -69,7 +70,7 @@ export function indexHelp(
     fields: ['title', 'description', 'pageTitle', 'text'],
     tokenize: toSearchWords,
     // The stem lets "elected" match "election". The whole word is for incomplete and misspelled queries.
-    processTerm: (word) => [...new Set([word, stemmer(word)])],
+    processTerm: (word) => [...new Set([word, toStem(word)])],
     searchOptions: {
       tokenize: (term) => [term],
       processTerm: (term) => term,
@@ -83,6 +84,7 @@ export function indexHelp(
   return {
     sections: byId,
     terms,
+    synonyms: readGlossarySynonyms(sections),
     demonstrations: new DemonstrationIndex(
       demonstrations,
       sections.map(({ title }) => title),
@@ -95,7 +97,7 @@ export function indexHelp(
  * is treated as incomplete or misspelled.
  */
 function findMatches({ terms }: HelpIndex, word: string): SearchResult[] {
-  const stem = stemmer(word);
+  const stem = toStem(word);
   const exact = [
     ...terms.search(stem),
     ...listSynonyms(stem).flatMap((synonym) => terms.search(synonym, { boostTerm: () => SYNONYM_WEIGHT })),
@@ -114,7 +116,7 @@ export function searchHelp(index: HelpIndex, query: string, max: number): HelpSe
   const linked =
     link && (index.sections.get(`${link.page}#${link.section}`) ?? index.sections.get(link.page));
   if (linked) return [toResult(linked, [])];
-  const typed = correctSpelling(index, query);
+  const typed = addGlossaryTerms(index.synonyms, correctSpelling(index, query));
   const subject = guessSubject(typed);
   const { minFit, lead, leading, rivals, yielding } = PRECEDENCE[subject];
   const sections = searchSections(index, typed, Math.max(max, rivals), subject === 'protocols');
@@ -146,18 +148,19 @@ export function findMissingSubject(index: HelpIndex, query: string): string | un
   return findUnknownSubject(
     correctSpelling(index, query),
     (word) =>
-      index.demonstrations.hasWord(word) || toSearchWords(word).every((one) => isInManual(index, one)),
+      index.demonstrations.hasWord(word) ||
+      toSearchWords(word).every((one) => isInManual(index, one, query.endsWith(word))),
   );
 }
 
 function correctSpelling(index: HelpIndex, query: string): string {
-  return index.demonstrations.correctSpelling(query, (word) => isInManual(index, word));
+  return index.demonstrations.correctSpelling(query, (word) => isInManual(index, word, true));
 }
 
-/** The last word of a query may be incomplete, so the start of a word counts too. */
-function isInManual({ terms }: HelpIndex, word: string): boolean {
-  const stem = stemmer(word);
-  return [stem, ...listSynonyms(stem)].some((one) => terms.search(one, { prefix: true }).length > 0);
+/** @param prefix True if the start of a word counts too, because the user may still be typing it. */
+function isInManual({ terms }: HelpIndex, word: string, prefix: boolean): boolean {
+  const stem = toStem(word);
+  return [stem, ...listSynonyms(stem)].some((one) => terms.search(one, { prefix }).length > 0);
 }
 
 /** A section ranks higher if it matches more words, and if it is in a guide. A page with the typed title or name comes first. */
@@ -212,7 +215,7 @@ function toResult(section: HelpSection, terms: readonly string[]): SectionResult
  */
 function around(text: string, terms: readonly string[]): string {
   const isMatch = ([word]: RegExpExecArray): boolean =>
-    toSearchWords(word).some((term) => terms.includes(term) || terms.includes(stemmer(term)));
+    toSearchWords(word).some((term) => terms.includes(term) || terms.includes(toStem(term)));
   const first = [...text.matchAll(/\S+/g)].find(isMatch)?.index ?? 0;
   const from = first > AROUND_CHARS ? text.indexOf(' ', first - AROUND_CHARS / 4) + 1 : 0;
   const part = text.slice(from, from + AROUND_CHARS);

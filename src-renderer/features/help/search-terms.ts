@@ -1,11 +1,11 @@
 /** Converts text to the terms that Help's search compares. */
 import { stemmer } from 'stemmer';
 
-/** Words that appear in most sections or in most questions. */
+/** Words that appear in most sections or in most questions, or that only follow a name, as in "FLP theorem". */
 const STOP_WORDS: ReadonlySet<string> = new Set(
   `a about an and any are as at be between but by can could did do does for from get has have how i if in into is it its
   me my of on or our out s seconds should so some that the their them there this to up use was we what when where which
-  who why will with would you your`.split(/\s+/),
+  who why will with would you your theorem lemma`.split(/\s+/),
 );
 
 /** Groups of words with about the same meaning. A search for one word also finds the others. */
@@ -62,7 +62,12 @@ const SYNONYMS: readonly (readonly string[])[] = [
   'loss lose drop',
   'drift skew',
   'terminal cli headless',
-].map((group) => group.split(' ').map(stemmer));
+].map((group) => group.split(' ').map(toStem));
+
+/** Returns the stem of a word. The name of a safety property keeps its ending: leader completeness is no kind of completion. */
+export function toStem(word: string): string {
+  return word.toLowerCase() === 'completeness' ? 'completeness' : stemmer(word);
+}
 
 /** Splits text into lowercase words, without stop words. Contractions such as "won't" become "not". */
 export function toSearchWords(text: string): string[] {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listScenarioSummaries } from '../../../src-main/lab/content/scenario-list.ts';
 import { listWhyEntries } from '../../../src-main/scenarios/catalogue/gallery-entries.precomputed.ts';
+import { addGlossaryTerms } from '../../../src-renderer/features/help/glossary-synonyms.ts';
 import { findOtherProtocol } from '../../../src-renderer/features/help/missing-subject.ts';
 import { findMissingSubject, searchHelp } from '../../../src-renderer/features/help/search-index.ts';
 import { findScenarioGroups, QUESTIONS } from '../../../src-renderer/features/runs/scenario-search.ts';
@@ -31,6 +32,10 @@ const QUERIES = [
   ['Can an entry that was never committed be overwritten?', 'uncommitted-entry'],
   ['Leader committed and replied to the client, then died. Is the write lost?', 'leader-dies-after-commit'],
   ["I don't understand Figure 8 in the Raft paper", 'old-term-commit'],
+  ['Why does the leader have to copy an entry to a majority?', 'majority-copies'],
+  ['What is the FLP theorem?', 'livelock'],
+  ['Why must sequence numbers be unique in Paxos?', 'unique-ballots'],
+  ['Why does a client command need a sequence number?', 'retried-command'],
   ['An entry is replicated on a majority, how can it still be overwritten?', 'old-term-commit'],
   ['What is the purpose of the blank entry at the start of a term?', 'no-op'],
   ['Why is lastApplied volatile?', 'commit-index'],
@@ -434,6 +439,26 @@ describe('a question that describes a situation', () => {
     ].map((typed) => index.demonstrations.search(typed));
     expect(first[0].demonstration.name).toBe('why/gaps');
     for (const found of others) expect(found).toEqual(first);
+  });
+});
+
+describe('the words of the protocols', () => {
+  const find = (typed) => searchHelp(index, typed, 8).map(({ id }) => id);
+
+  it.each(['what is a sequence number', 'round in paxos', 'proposal numbers'])(
+    'find the ballot for %s',
+    (typed) => {
+      expect(find(typed)).toContainEqual(expect.stringMatching(/#.*ballot/));
+    },
+  );
+
+  it('keep their other meanings', () => {
+    for (const typed of ['rounds of an election', 'one round trip in Paxos'])
+      expect(addGlossaryTerms(index.synonyms, typed)).toBe(typed);
+  });
+
+  it('do not match a word that only has the same stem', () => {
+    expect(find('what is leader completeness')).not.toContain('command-line#tab-completion');
   });
 });
 
