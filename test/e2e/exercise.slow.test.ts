@@ -309,6 +309,9 @@ inEveryWindow('exercise packs and results', (open) => {
     await expect.poll(() => table.textContent()).not.toMatch(/Guessed|Understood/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'group-results');
+    await unreadable.getByText('Ask the student to send it again').first().waitFor();
+    await give('cut.json', serializeStudentResults({ ...saved, seat: 'C' }));
+    await table.getByRole('region', { name: /^1 file could not be read/ }).waitFor();
 
     await expect.poll(() => page.getByRole('heading', { name: 'The course' }).count()).toBe(0);
     await table.getByRole('button', { name: 'Close' }).click();

@@ -72,20 +72,39 @@ export function dropRepeatedRuns<Item extends { readonly runId: string; readonly
 
 /**
  * Returns the title of each exercise, by id, in the order of the students' pack. Exercises that share a title
- * are distinguished by their ids.
+ * are numbered in the order in which students first tried them.
  */
 export function getExerciseTitles(rows: readonly StudentResultRow[]): Map<string, string> {
   const rank = ({ packPosition }: StudentResultRow): number => packPosition ?? Number.MAX_SAFE_INTEGER;
   const titles = new Map<string, string>();
   for (const { exercise, title } of rows.toSorted((a, b) => rank(a) - rank(b)))
     if (!titles.has(exercise) || title !== exercise) titles.set(exercise, title);
-  const all = [...titles.values()];
+  // Run ids start with a timestamp, so this sorts by time.
+  const tried = rows.toSorted((a, b) => (a.runId < b.runId ? -1 : 1));
+  const firstRuns = [...Map.groupBy(tried, ({ exercise }) => exercise)].map(([id, [row]]) => ({
+    id,
+    runId: row?.runId ?? '',
+  }));
   return new Map(
-    [...titles].map(([id, title]) => [
-      id,
-      all.indexOf(title) === all.lastIndexOf(title) ? title : `${title} (${id})`,
-    ]),
+    [...titles].map(([id, title]) => {
+      const revisions = firstRuns.filter((one) => titles.get(one.id) === title);
+      const at = revisions.findIndex((one) => one.id === id);
+      return [
+        id,
+        revisions.length === 1
+          ? title
+          : `${title} (revision ${at + 1}${describeStart(revisions[at]?.runId ?? '')})`,
+      ];
+    }),
   );
+}
+
+/** A run id is a UUID of version 7, which begins with the milliseconds since 1970. */
+function describeStart(runId: string): string {
+  const [, high, low] = /^([\da-f]{8})-([\da-f]{4})-7/.exec(runId) ?? [];
+  return high === undefined
+    ? ''
+    : `, tried from ${new Date(Number.parseInt(high + low, 16)).toISOString().slice(0, 10)}`;
 }
 
 /** Counts the first answers to each question. Versions of a question whose text differs are counted separately. */

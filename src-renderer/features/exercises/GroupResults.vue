@@ -111,7 +111,7 @@ function describeRow({
         {{ pluralize(course.unreadable.length, 'file') }} could not be read, and
         {{ course.unreadable.length === 1 ? 'is' : 'are' }} missing from the table
       </h2>
-      <ErrorMessage v-for="(problem, at) in course.unreadable" :key="at" :text="problem" />
+      <ErrorMessage v-for="({ problem }, at) in course.unreadable" :key="at" :text="problem" />
     </section>
     <p v-for="note in course.notes" :key="note" class="mb-1 border-l-2 border-fault pl-3">{{ note }}</p>
     <div class="overflow-x-auto" tabindex="0" role="group" aria-label="Results, one row per seat">

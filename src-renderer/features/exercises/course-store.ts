@@ -24,6 +24,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
+import { describeUnreadable, isRepairedBy, type UnreadableResults } from './unreadable-results.ts';
 
 const RESULTS_FORMAT = 'quorum-lab/exercise-results';
 
@@ -37,7 +38,7 @@ export const useCourseStore = defineStore('course', () => {
   const course = shallowRef<CourseSummary | null>(null);
   const students = useSessionState<readonly StudentSubmission[]>('class-results', []);
   /** The files that were given as results, but could not be read. Each student may be missing from the table. */
-  const unreadable = useSessionState<readonly string[]>('unreadable-results', []);
+  const unreadable = useSessionState<readonly UnreadableResults[]>('unreadable-files', []);
   const hasTable = computed(() => students.value.length + unreadable.value.length > 0);
   const { error, attempt: tried } = useActionWithError();
 
@@ -148,18 +149,16 @@ export const useCourseStore = defineStore('course', () => {
 
   async function addResults(file: BrowserFile): Promise<void> {
     useViewStore().show('exercises');
+    let text = '';
     try {
-      const { student } = await bridge.call('readResults', {
-        file: file.name,
-        text: await readResultsFile(file),
-      });
+      text = await readResultsFile(file);
+      const { student } = await bridge.call('readResults', { file: file.name, text });
       students.value = [...students.value, student];
+      unreadable.value = unreadable.value.filter((damaged) => !isRepairedBy(damaged, student, file.name));
     } catch (cause) {
-      const problem = formatError(cause);
-      unreadable.value = [
-        ...unreadable.value,
-        problem.includes(file.name) ? problem : `${file.name}: ${problem}`,
-      ];
+      const damaged = describeUnreadable(file.name, text, formatError(cause));
+      if (!students.value.some((student) => isRepairedBy(damaged, student)))
+        unreadable.value = [...unreadable.value, damaged];
     }
   }
 

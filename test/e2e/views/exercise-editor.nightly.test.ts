@@ -102,6 +102,19 @@ inAnyWindow('the exercise page', (open) => {
     await expect.poll(readText, WAIT).toBe(before);
     await expectNoNotice();
 
+    // The edit is made in the task that renders the page, so it precedes the first preview.
+    await page.reload({ waitUntil: 'commit' });
+    await page.evaluate(() =>
+      new MutationObserver((_, observer) => {
+        const choice = document.querySelector<HTMLElement>(
+          '[aria-label="Choice 2 of question 2 is correct"]',
+        );
+        if (choice !== null) observer.disconnect();
+        choice?.click();
+      }).observe(document, { childList: true, subtree: true }),
+    );
+    await see('the version that you opened are outdated', SIMULATION);
+
     await click('Try as a student');
     await click('Back to the editor');
     await click('Make a pack…');

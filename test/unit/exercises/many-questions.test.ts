@@ -148,6 +148,17 @@ describe('stored results', () => {
     expect([...getExerciseTitles(mixed).keys()]).toEqual(['e2', 'e1', 'e0']);
   });
 
+  it('tell two revisions apart by when students first tried them', () => {
+    const attempts = [
+      ['lamp-bbbbbbbb', '01a2ff79-bfdf-70a6-9c34-c6781d964f4a'],
+      ['lamp-ffffffff', '01a2b29f-0ce6-7570-8863-af753f0d478e'],
+    ].map(([exercise, runId]) => ({ ...rows[0], title: 'Lamp', exercise, runId }));
+    expect([...getExerciseTitles(attempts).values()]).toEqual([
+      'Lamp (revision 2, tried from 2027-01-10)',
+      'Lamp (revision 1, tried from 2026-12-26)',
+    ]);
+  });
+
   it.each([1, 2])('hold the most questions, and keep those with the same text apart (%i)', async (model) => {
     const questions = Array.from({ length: QUESTIONS_MAX }, (_, at) => ({
       ...lamp.questions[model]!,

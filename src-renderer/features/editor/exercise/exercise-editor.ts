@@ -72,16 +72,39 @@ export function useExerciseEditor(
   });
   const isChecking = computed(() => check.value !== undefined && check.value.result === undefined);
 
-  const resultsId = ref<string>();
-  const sharedId = ref<string>();
+  const revision = ref<string>();
+  /** The revision that students may have. */
+  const sharedRevision = ref<string>();
+  let cancelRequest: (() => void) | undefined;
+  onScopeDispose(() => cancelRequest?.());
   const validKey = ref<string>();
   watchEffect(() => {
     // The last valid text can be from an earlier visit, and older than the file.
     if (outline.value === undefined || lastValid.value?.text !== file.text.value) return;
     validKey.value = words.value?.checkKey;
-    resultsId.value = `${file.id.value.name}-${outline.value.revision}`;
-    if (memory.isUnshared || sharedId.value === undefined) sharedId.value = resultsId.value;
+    revision.value = outline.value.revision;
+    if (memory.isUnshared || sharedRevision.value === undefined) sharedRevision.value = revision.value;
   });
+  // An edit cancels the preview of the opened text, so that text needs a request of its own.
+  let openedText: string | null = null;
+  watch(
+    file.text,
+    (text) => {
+      if (openedText === null) openedText = text;
+      else if (sharedRevision.value === undefined && !memory.isUnshared)
+        cancelRequest ??= requestRevision(openedText);
+    },
+    { immediate: true },
+  );
+
+  function requestRevision(text: string): () => void {
+    return bridge.subscribe(
+      'previewDocument',
+      { kind: 'exercise', text, seed: 1 },
+      (status) => (sharedRevision.value = status.outline?.revision ?? sharedRevision.value),
+      (reason) => (error.value = reason),
+    );
+  }
 
   function startCheck(): void {
     if (words.value) checker.start(file.text.value ?? '', words.value.checkKey);
@@ -153,7 +176,9 @@ export function useExerciseEditor(
     isChecking,
     checkResult: computed(() => (problem.value === null ? check.value?.result : undefined)),
     isStarting,
-    areResultsOutdated: computed(() => sharedId.value !== resultsId.value),
+    areResultsOutdated: computed(
+      () => revision.value !== undefined && sharedRevision.value !== revision.value,
+    ),
   };
 }
 
