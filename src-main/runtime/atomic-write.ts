@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { chmodSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { renamePath, tryRemoveFile } from './busy-files.ts';
 import { trySyncFolder } from './sync-folder.ts';
+import { createFolder } from './data-folder.ts';
 
 /**
  * Atomically replaces a small file, so that readers see either the old or the new content, even after a power
@@ -16,7 +17,7 @@ export function writeFileAtomically(
   mode = statSync(file, { throwIfNoEntry: false })?.mode,
 ): void {
   const fresh = `${file}.${randomUUID().slice(0, 8)}.new`;
-  mkdirSync(path.dirname(file), { recursive: true });
+  createFolder(path.dirname(file));
   try {
     writeFileSync(fresh, content, { mode, flush: true });
     if (mode !== undefined) restoreMode(fresh, mode);

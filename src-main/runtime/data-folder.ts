@@ -1,9 +1,19 @@
+import { mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
+import { isInFolder } from './real-path.ts';
 
 /** Returns the absolute path of the data folder, which may not exist yet. */
 export function getDataFolder(): string {
   return path.resolve(process.env['QUORUM_LAB_HOME']?.trim() || defaultFolder());
+}
+
+/**
+ * Creates a folder and its parents. In the data folder, which others may be able to read, only the user can read them.
+ * Elsewhere the user chose the place, and the umask decides.
+ */
+export function createFolder(folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: isInFolder(folder, getDataFolder()) ? 0o700 : 0o777 });
 }
 
 function defaultFolder(): string {

@@ -4,10 +4,11 @@
  * found it abandoned could remove each other's new lock.
  */
 import { randomInt } from 'node:crypto';
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { NO_RETRIES, removeFile, tryRemoveFile } from './busy-files.ts';
 import { getUniqueProcessId, isProcessPossiblyRunning } from './liveness.ts';
+import { createFolder } from './data-folder.ts';
 
 const CLAIM_NAME = /^\.lab-lock-(\d[\d.]*)$/;
 const WAIT_MS_MAX = 1_000;
@@ -24,7 +25,7 @@ export function lockFolder(folder: string): () => void {
   const claim = path.join(folder, `.lab-lock-${id}`);
   const release = (): void => void tryRemoveFile(claim);
   const deadlineMs = performance.now() + WAIT_MS_MAX;
-  mkdirSync(folder, { recursive: true });
+  createFolder(folder);
   for (;;) {
     writeFileSync(claim, '');
     if (!hasOtherClaim(folder, id)) return release;

@@ -1,7 +1,8 @@
 /** Names this machine in locks. The host name alone is not enough, because macOS changes it with the network. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { homedir, hostname } from 'node:os';
 import path from 'node:path';
+import { createFolder } from './data-folder.ts';
 
 /**
  * Returns the host name that the machine had at the first call, and stores it. Older versions compare a lock with
@@ -10,7 +11,7 @@ import path from 'node:path';
 export function getMachineName(): string {
   try {
     const file = getNameFile();
-    mkdirSync(path.dirname(file), { recursive: true });
+    createFolder(path.dirname(file));
     writeFileSync(file, hostname(), { flag: 'wx' });
   } catch {
     // The name is already stored, or the folder is read-only.

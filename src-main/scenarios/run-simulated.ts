@@ -1,7 +1,6 @@
 /**
  * Runs a scenario in the simulation and evaluates the result. The same seed always produces the same trace.
  */
-import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
@@ -26,6 +25,7 @@ import type { StepsOutcome } from './performing/run-steps.ts';
 import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from './virtual-run.ts';
+import { createFolder } from '../runtime/data-folder.ts';
 
 /** Progress of the work that follows the last step: indexing the trace and checking it. */
 export interface TraceFinalizationProgress {
@@ -96,7 +96,7 @@ export async function withSimulatedTrace<Result>(
  * a fork is invalid.
  */
 export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise<SimulatedTrace> {
-  mkdirSync(path.dirname(run.traceFile), { recursive: true });
+  createFolder(path.dirname(run.traceFile));
   await using first = await simulate(run, true);
   const { cluster, scenario, performed } = first;
   const recorded = { traceFile: run.traceFile, scenario, performed, cluster, rules: first.rules };

@@ -1,5 +1,6 @@
 /** Tries every flag that names an output against each kind of file that may be in its way. */
 import {
+  chmodSync,
   copyFileSync,
   existsSync,
   linkSync,
@@ -10,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createProgram } from '../../src-main/cli/definitions/create-program.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { callCli } from '../support/call-cli.ts';
@@ -68,12 +69,13 @@ const OUTPUTS: readonly Output[] = [
   { flag: 'bench --trace', args: 'bench trace --events 10000 --trace o.qlab', file: 'o.qlab', repeats: true },
   {
     flag: 'exercise grade --csv',
-    args: 'exercise grade ../attempt.qlab --csv o.qlab',
-    file: 'o.qlab',
-    asInput: ['exercise grade . --csv o.qlab', 'attempt.qlab'],
+    args: 'exercise grade ../attempt.qlab --csv o.csv',
+    file: 'o.csv',
+    asInput: ['exercise grade o.csv --csv o.csv', 'attempt.qlab'],
     repeats: true,
   },
   { flag: 'experiment --figure', args: `${EXPERIMENT} --figure o.svg`, file: 'o.svg', repeats: true },
+  { flag: 'experiment --figure', args: `${EXPERIMENT} --figure o.pdf`, file: 'o.pdf', repeats: true },
   { flag: 'experiment --figure', args: `${EXPERIMENT} --figure o.pdf`, file: 'o.csv', repeats: true },
   {
     flag: 'experiment --out',
@@ -142,7 +144,18 @@ const OUTPUTS: readonly Output[] = [
   { flag: 'starter', args: 'starter python o.py', file: 'o.py' },
 ];
 /** None of these is replaced without `--force`. */
-const OBSTACLES = ['mine.txt', 'other.db', 'noted.qlab', 'logs.qlab', 'ndjson.qlab', 'plain.qlab.gz'];
+const OBSTACLES = [
+  'mine.txt',
+  'mine.csv',
+  'mine.svg',
+  'mine.pdf',
+  'mine.json',
+  'other.db',
+  'noted.qlab',
+  'logs.qlab',
+  'ndjson.qlab',
+  'plain.qlab.gz',
+];
 
 const folder = new ExchangeFolder();
 const at = (name: string) => path.join(folder.path, name);
@@ -166,6 +179,10 @@ beforeAll(async () => {
   vi.stubEnv('QUORUM_LAB_HOME', at('home'));
   writeFileSync(at('s.yaml'), JSON.stringify({ ...SCENARIO, steps: STEPS }));
   writeFileSync(at('mine.txt'), 'mine\n');
+  writeFileSync(at('mine.csv'), 'seat,name,exercise,mark\n1,A,first,91\n');
+  writeFileSync(at('mine.svg'), '<svg xmlns="http://www.w3.org/2000/svg">\n<title>Mine</title>\n</svg>\n');
+  writeFileSync(at('mine.pdf'), '%PDF-1.4\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\n');
+  writeFileSync(at('mine.json'), '{ "answer": 1 }\n');
   const samples = path.join(root, 'resources', LOGS);
   copyFileSync(path.join(samples, readdirSync(samples)[0]!), at('etcd.log'));
   for (const args of [
@@ -263,6 +280,52 @@ it('draws one figure in both formats, but does not give one of them the data of 
   expect(existsSync(path.join(other, 'm.pdf'))).toBe(false);
 });
 
+it.each(['m.svg', 'm.pdf'])('replaces the data of %s only if it is unedited', async (name) => {
+  const cwd = createFolder();
+  for (const flags of ['', ' --figure-chart boxes'])
+    expect((await lab(cwd, `${EXPERIMENT} --figure ${name}${flags}`)).code).toBe(0);
+  const edited = `${readFileSync(path.join(cwd, 'm.csv'), 'utf8')}published,170\n`;
+  writeFileSync(path.join(cwd, 'm.csv'), edited);
+  expect((await lab(cwd, `${EXPERIMENT} --figure ${name}`)).stderr).toMatch(/m\.csv exists/);
+  expect(readFileSync(path.join(cwd, 'm.csv'), 'utf8')).toBe(edited);
+});
+
+describe.each(['exercise', 'objective'])('a table of grades with a row per %s', (each) => {
+  const GRADE = `exercise grade ../attempt.qlab --each ${each} --csv g.csv`;
+
+  async function gradeAndEdit(edit: (text: string) => string) {
+    const cwd = createFolder();
+    const file = path.join(cwd, 'g.csv');
+    await lab(cwd, GRADE);
+    const written = readFileSync(file, 'utf8');
+    writeFileSync(file, edit(written));
+    expect(edit(written)).not.toBe(written);
+    return { cwd, edited: edit(written), read: () => readFileSync(file, 'utf8') };
+  }
+
+  it.each([
+    ['a last column', (text) => text.replace('\r\n', ',mark\r\n')],
+    ['a column in the middle', (text) => text.replaceAll(/,(?=\w+\r\n)/g, ',91,')],
+    ['a mark outside the columns', (text) => text.replace(/\r\n$/, ',91\r\n')],
+    ['a changed mark', (text) => text.replace(/,(yes|no),/, (_, mark) => (mark === 'no' ? ',yes,' : ',no,'))],
+    ['a name', (text) => text.replace('\r\n,,', '\r\n,A,')],
+    ['a row', (text) => `${text}7,B\r\n`],
+    ['semicolons', (text) => text.replaceAll(',', ';')],
+  ])('is the teacher’s after %s', async (_, edit) => {
+    const { cwd, edited, read } = await gradeAndEdit(edit);
+    expect(await lab(cwd, GRADE)).toMatchObject({ code: 2, stderr: expect.stringContaining('--force') });
+    expect(read()).toBe(edited);
+  });
+
+  it('is replaced by other grades if it was only saved again', async () => {
+    const { cwd, read } = await gradeAndEdit((text) => `\ufeff${text.replaceAll('\r\n', '\n')}\n`);
+    await lab(cwd, `exercise run see-an-election ${SIM} --trace other.qlab`);
+    const before = read();
+    expect((await lab(cwd, 'exercise grade other.qlab --csv g.csv')).stderr).toContain('Wrote the table');
+    expect(read()).not.toBe(before);
+  });
+});
+
 it('never overwrites a file with a starter', async () => {
   const file = path.join(createFolder(), 'mine.py');
   writeFileSync(file, 'my work');
@@ -279,3 +342,22 @@ it('resumes what-if with more trials in the same folder', async () => {
 it.skipIf(process.platform === 'win32')('creates a data folder that only its user can read', () => {
   expect(statSync(at('home')).mode & 0o777).toBe(0o700);
 });
+
+it.skipIf(process.platform === 'win32')(
+  'creates private folders in a data folder that others can read',
+  async () => {
+    const home = createFolder('runs/x');
+    for (const open of [home, path.join(home, 'runs')]) chmodSync(open, 0o755);
+    vi.stubEnv('QUORUM_LAB_HOME', home);
+    onTestFinished(() => void vi.stubEnv('QUORUM_LAB_HOME', at('home')));
+    for (const args of [`run s.yaml ${SIM}`, 'run s.yaml', 'fork plain.qlab --at 300ms', EXPERIMENT])
+      expect((await lab(folder.path, args)).code, args).toBe(0);
+    const made = ['.', 'runs'].flatMap((parent) =>
+      readdirSync(path.join(home, parent), { withFileTypes: true })
+        .filter((entry) => entry.isDirectory() && entry.name !== 'runs')
+        .map(({ name }) => path.join(parent, name)),
+    );
+    expect(made.filter((name) => name.startsWith('runs'))).toHaveLength(3);
+    expect(made.filter((name) => (statSync(path.join(home, name)).mode & 0o077) !== 0)).toEqual([]);
+  },
+);

@@ -1,6 +1,5 @@
 /** `quorum-lab simulate --rule`: tries to break changed rules. */
 import { hash } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Harm, RuleAnswer, TriedRuns } from '../../api/rule-answer.ts';
 import {
@@ -31,6 +30,7 @@ import {
   UsageError,
 } from '../output.ts';
 import { requestOf, SCHEDULES_MAX, SEED_MAX, type SimulateFlags } from './simulate-flags.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 const EXIT_INTERRUPTED = 130;
 /** Starts the line on which the two rules first decide differently. */
@@ -107,7 +107,7 @@ function saveHarm(
   const name = `${kind}-${hash('sha256', text).slice(0, 8)}`;
   const file = path.join(folder, format === 'scenario' ? `${name}.yaml` : `${name}.schedule.json`);
   try {
-    mkdirSync(folder, { recursive: true });
+    createFolder(folder);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new UsageError(`Cannot create the folder ${folder} (${code}). Choose a writable one with --out.`, {

@@ -1,6 +1,5 @@
 /** `quorum-lab simulate` without a changed rule: runs randomly generated fault schedules in virtual time to find rule violations. */
 import { formatRuleNames } from '../../checks/model/rule-names.ts';
-import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { formatCliCommand } from '../../runtime/command-text.ts';
@@ -41,6 +40,7 @@ import type { ScheduleViolation, SimulationReport } from '../json/run-json.ts';
 import { assertReplaceable } from '../../formats/files/assert-replaceable.ts';
 import { EARLIER_TRACE } from '../earlier-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 /** The command stops after this many violations, because more would add little. */
 const VIOLATIONS_MAX = 20;
@@ -158,7 +158,7 @@ function placeOf({ out, ...flags }: SimulateFlags): TraceLocation {
       const folder = out === undefined ? path.join(openDataRoot().runs, runId) : path.resolve(out);
       const file = path.join(folder, out === undefined ? RUN_FILES.trace : `${name}.qlab`);
       try {
-        mkdirSync(folder, { recursive: true });
+        createFolder(folder);
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
         throw new UsageError(

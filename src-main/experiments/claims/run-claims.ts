@@ -2,7 +2,7 @@
  * Tests claims (statements about Raft and Paxos) one at a time, by running each claim's experiments and
  * writing its report.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
@@ -20,6 +20,7 @@ import { computeRealSystemMetrics } from './real-system.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
 import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
 import type { ExperimentTrialResults } from './claim-metrics.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 interface ClaimTestOptions {
   readonly claims: readonly ClaimFile[];
@@ -177,7 +178,7 @@ export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFil
     });
   if (left !== undefined) return left;
   const folder = path.join(root, createTimestampedFolderName(known));
-  mkdirSync(folder, { recursive: true });
+  createFolder(folder);
   writeFileSync(path.join(folder, ASKED), mark);
   return folder;
 }

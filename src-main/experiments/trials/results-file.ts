@@ -1,5 +1,4 @@
 /** Stores an experiment's results in a SQLite file, with one row per completed trial. */
-import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
@@ -40,6 +39,7 @@ import {
 import { describeUnmet } from './rule-checks.ts';
 import { formatShard, type Shard } from './shard.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 interface ResultsMetadata {
   /** The text of the experiment file. */
@@ -104,7 +104,7 @@ export class ResultsFile {
     head: ResultsHead,
     checkInputs: InputsCheck,
   ): ResultsFile {
-    mkdirSync(path.dirname(file), { recursive: true });
+    createFolder(path.dirname(file));
     const database = openResultsDatabase(file);
     try {
       const results = new ResultsFile(file, database, head);

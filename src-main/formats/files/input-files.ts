@@ -1,11 +1,12 @@
 /** Finds the files in what the user gave: single files, folders, and gzip, ZIP and tar archives. */
-import { mkdirSync, readdirSync, statSync, type Stats } from 'node:fs';
+import { readdirSync, statSync, type Stats } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { formatInteger } from '../../text/amounts.ts';
 import { ArchiveExtractor, detectArchiveKind, UnreadableArchiveError } from './archives.ts';
 import { ExchangeError } from './exchange-error.ts';
 import type { InputFile } from './input-file.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 export interface ImportedFile {
   readonly file: string;
@@ -35,7 +36,7 @@ export async function findInputFiles(
   scratchFolder: string,
   progress: (done: number, total: number) => void,
 ): Promise<FoundFile[]> {
-  mkdirSync(scratchFolder, { recursive: true });
+  createFolder(scratchFolder);
   const finder = new InputFinder(scratchFolder, progress);
   const parent = findCommonFolder(given.flatMap(({ file, name }) => (name === undefined ? file : [])));
   const found: FoundFile[] = [];

@@ -1,6 +1,6 @@
 /** Reads and writes the files of the editor. No function here destroys text that the window has not seen. */
 import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isScalar, parseDocument, stringify } from 'yaml';
 import type { MethodParams } from '../../api/contract.ts';
@@ -20,6 +20,7 @@ import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { removeSchemaComment, type DocumentKind } from '../../text/file-formats.ts';
 import { addVersion, getVersionsFile, listVersions, renameVersions } from './document-versions.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 /** The shortest limit that one of the formats has for a title. */
 const TITLE_CHARS_MAX = 80;
@@ -117,7 +118,7 @@ export function renameDocument({ kind, name, to }: MethodParams<'renameDocument'
 
 /** The versions go to the trash too, because they may contain the only good text. */
 export function moveDocumentToTrash({ kind, name }: MethodParams<'deleteDocument'>, trash: string): void {
-  mkdirSync(trash, { recursive: true });
+  createFolder(trash);
   withDocumentsLock(kind, () => {
     const stem = path.join(trash, `${kind}-${name}-${Date.now()}`);
     renamePath(locate(kind, name), `${stem}.yaml`);

@@ -5,7 +5,7 @@
  * The app restarts a recorder that dies, so a trace counts as abandoned only once the app process is gone
  * too. For a trace outside the data folder, the marker is also the only way to find the spools.
  */
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -29,6 +29,7 @@ import { removeFolder, renamePath, tryRemoveFile, tryRemoveFolder } from '../../
 import { listRunFolder, removeOwnFiles } from '../files/folder-inventory.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 const POLL_MS = 50;
 
@@ -92,7 +93,7 @@ export class RecordingRegistry {
       host: hostname(),
       owner: getUniqueProcessId(),
     };
-    mkdirSync(this.#folder, { recursive: true });
+    createFolder(this.#folder);
     const file = this.#fileOf(run.runId);
     writeNote(file, note);
     return () => tryRemoveFile(file);

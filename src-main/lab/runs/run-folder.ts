@@ -1,10 +1,11 @@
 /** Helpers for a run's folder inside the data folder. */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { RunId } from '../../api/contract.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { RUN_FILES, RUN_FOLDERS } from '../../trace/run-files.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 export function getTraceFilePath(folder: string): string {
   return path.join(folder, RUN_FILES.trace);
@@ -31,7 +32,7 @@ export async function withRunFolder<T>(
   try {
     return await work(({ runId }) => {
       folder = folderOf(runId);
-      mkdirSync(folder, { recursive: true });
+      createFolder(folder);
       return getTraceFilePath(folder);
     });
   } catch (error) {

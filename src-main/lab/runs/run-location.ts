@@ -86,7 +86,8 @@ function recordedLocation(
     temporary,
     ...(older === undefined ? {} : { older }),
   });
-  if (temporary) mkdirSync(folder, { mode: 0o700 });
+  // A temporary folder that already exists belongs to someone else.
+  mkdirSync(folder, { recursive: !temporary, mode: 0o700 });
   if (older !== undefined) moveTraceToBackup(traceFile, older);
   return {
     folder,

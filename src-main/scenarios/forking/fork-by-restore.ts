@@ -1,5 +1,4 @@
 /** Forks a run by starting a new cluster of real processes whose disks are restored from the trace. */
-import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
@@ -35,6 +34,7 @@ import { readOriginalScenario } from './fork-steps.ts';
 import { planKeptFaults } from './plan-kept-faults.ts';
 import { endRepetition, planExpiries, planRepetition } from './plan-repetition.ts';
 import { validateRuleChanges } from '../../consensus/changed-rules/changed-rules.ts';
+import { createFolder } from '../../runtime/data-folder.ts';
 
 /**
  * Returns the planted bug of a run that was simulated from a schedule. Such a run stores the bug in its
@@ -127,7 +127,7 @@ export async function prepareFork(
   };
   const header = createRunHeader(plan);
   const folder = path.join(place(header), RUN_FOLDERS.nodes);
-  mkdirSync(folder, { recursive: true });
+  createFolder(folder);
   try {
     const restored = await restoreDisks({ traceFile, atNs, folder }, reaper);
     const notRestored = [...describeForkedRange(info), ...restored.restoration.notRestored];
