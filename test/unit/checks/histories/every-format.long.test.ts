@@ -72,7 +72,7 @@ it.each<[string, boolean, ...Call[]]>([
       ending,
       ending === 'json' ? text.replaceAll('"id"', '"id":') : text,
     );
-    expect(verdicts, ending).toEqual(Array(4).fill(isLinearizable ? 'linearizable' : 'not-linearizable'));
+    expect(verdicts, ending).toEqual(Array(3).fill(isLinearizable ? 'linearizable' : 'not-linearizable'));
   }
 });
 
@@ -94,6 +94,6 @@ it.each([
       ':invoke, :f :get, :key "x", :value nil',
       `:ok, :f :get, :key "x", :value ${gave}`,
     ].map((fields) => `{:process 0, :type ${fields}}`);
-    expect(await checkEveryRoute('edn', text.join('\n'))).toEqual(Array(4).fill(verdict));
+    expect(await checkEveryRoute('edn', text.join('\n'))).toEqual(Array(3).fill(verdict));
   }
 });
