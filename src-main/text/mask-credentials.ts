@@ -2,7 +2,7 @@
  * Masks the credentials in a line of a server log. The line keeps its syntax, even if it is quoted inside another line.
  * The names and sentences are those that etcd, Consul, Nomad and Vault log.
  */
-import { findClosingQuote, MASK, QUOTE } from './masked-values.ts';
+import { findClosingQuote, findWordEnd, MASK, QUOTE } from './masked-values.ts';
 import { isHarmlessVariable, maskVariables } from './mask-variables.ts';
 import { isRecord } from './records.ts';
 
@@ -30,8 +30,6 @@ const OPENING_QUOTE = /\\*(?:"+|')/y;
 const NAME_QUOTE = /\\*"+(?=[:,] ?\[?$)/;
 /** Matches what follows an empty value, or the end of a string whose last word is a name. */
 const AFTER_STRING = /^(?:$|[}\]](?:$|[,\s}\]"\\])|, ?\\*"|,\w+$|\s+[\w-]+=|\\+n?")/;
-/** An escaped quote or line break ends the string that holds the line. */
-const BARE_VALUE = /(?:[^\s"\\]|\\[^"\\n]|\\\\(?!\\*"))*/y;
 /** Matches what follows a name that only ends a sentence: another field, or the words of an error. */
 const NOT_A_VALUE = /^(?:[a-z_-]{1,30}=|(?:[A-Z]?[a-z]{1,18}|[A-Z]{2,4})[:,]? \S)/;
 const PORT = /^\d{1,5}(?![\w.])/;
@@ -121,8 +119,7 @@ function findBareValue(text: string, from: number, label: string): Range {
   // A JSON value without quotes is not a text.
   if (/": *\[?$/.test(label) || (label.endsWith(':') && PORT.test(start))) return [from, from];
   if (/[:=]\s+$/.test(label) && NOT_A_VALUE.test(start)) return [from, from];
-  BARE_VALUE.lastIndex = from;
-  let to = from + (BARE_VALUE.exec(text)?.[0].length ?? 0);
+  let to = findWordEnd(text, from);
   while (to > from && '])}>,;›'.includes(text.charAt(to - 1))) to--;
   return [from, to];
 }

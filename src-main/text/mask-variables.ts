@@ -2,7 +2,7 @@
  * Masks the values of the environment variables that a log line echoes. A name does not show whether its value is
  * secret, and the lab needs none of the values, so only those of known flags are kept.
  */
-import { findClosingQuote, MASK, QUOTE } from './masked-values.ts';
+import { findClosingQuote, findWordEnd, MASK, QUOTE } from './masked-values.ts';
 
 /** The flags of etcd that hold a number, a switch, a path or an address. The other systems echo no flags of their own. */
 const HARMLESS = new RegExp(
@@ -36,7 +36,6 @@ const VARIABLE = new RegExp(
 /** Most lines have no variable, and one search shows that. */
 const HINT = /[A-Z\d]_|[A-Z][A-Z\d]{2}=|nvironment|export |declare -x|variable-value/;
 const OPENING_QUOTE = /\\*(?:"{1,2}|')/y;
-const WORD = /(?:[^\s"\\]|\\[^"\\n]|\\\\(?!\\*"))*/y;
 /** Matches a line whose first quote opens a cell. In a cell, a quote is doubled, and a backslash escapes nothing. */
 const CSV_START = /^(?:[^"{[]*[,;\t])?"(?![\w@-]+": )/;
 const CSV_CELL = /[^"]*(?:""[^"]*){0,1000}/y;
@@ -88,9 +87,9 @@ function findValue(
 ): readonly [from: number, to: number] {
   if (nameQuote !== undefined && text.startsWith(nameQuote, at))
     return [at + nameQuote.length, findClosingQuote(text, at + nameQuote.length, nameQuote)];
-  OPENING_QUOTE.lastIndex = WORD.lastIndex = at;
+  OPENING_QUOTE.lastIndex = at;
   const [opening] = OPENING_QUOTE.exec(text) ?? [];
-  if (opening === undefined) return [at, at + (WORD.exec(text)?.[0].length ?? 0)];
+  if (opening === undefined) return [at, findWordEnd(text, at)];
   // The value is empty, or the quote closes the string that holds the line.
   if (/^(?:$|[}\]]|, ?\\*"|\s+[\w-]+=)/.test(text.slice(at + opening.length, at + 60))) return [at, at];
   return [at + opening.length, findClosingQuote(text, at + opening.length, opening)];

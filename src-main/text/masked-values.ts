@@ -1,9 +1,18 @@
-/** What the masks of a log line share: their replacement, and the search for the end of a quoted value. */
+/** What the masks of a log line share: their replacement, and the search for the end of a value. */
 
 export const MASK = '***';
 
 /** Matches a quote at any depth. Each level of quoting adds backslashes, or doubles the quote in CSV. */
 export const QUOTE = String.raw`\\{0,15}(?:"{1,4}|')`;
+
+/** An escaped quote or line break ends the string that holds the line. */
+const BARE_VALUE = /(?:[^\s"\\]+|\\[^"\\n]|\\\\(?!\\*"))*/y;
+
+/** Returns the position at which a value without quotes ends. */
+export function findWordEnd(text: string, from: number): number {
+  BARE_VALUE.lastIndex = from;
+  return from + (BARE_VALUE.exec(text)?.[0].length ?? 0);
+}
 
 /**
  * Returns the position at which a quoted value ends. A value that is never closed takes the rest of the line.

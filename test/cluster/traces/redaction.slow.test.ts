@@ -1,13 +1,18 @@
 /** Plants markers in the texts that a user supplies and in the credentials of logs, and searches every output for them. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { listExportableTables } from '../../../src-main/exchange/csv/csv-format.ts';
 import { EXPORT_FORMATS } from '../../../src-main/formats/model/exchange-formats.ts';
 import { REPORT_FORMATS } from '../../../src-main/formats/model/report-formats.ts';
 import { applyBookmarkChange } from '../../../src-main/trace/bookmarks.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { missingTools, skipIfMissing } from '../../runner/missing.ts';
+import { callCli } from '../../support/call-cli.ts';
+import { freePort } from '../../unit/node/free-port.ts';
 import { ExchangeFolder, FRESH_ID } from '../../unit/exchange/exchange-helpers.ts';
 import { findMarkers } from '../../unit/exchange/redaction-markers.ts';
 import { PLANTED_LOGS } from '../../unit/server-logs/planted-credentials.ts';
@@ -177,3 +182,44 @@ it.each(Object.entries(PLANTED_LOGS))('no output has a credential from a log of 
   expect(folder.exported(out, 'ndjson')).toContain('***');
   expect(await findLeaks(out, false)).toEqual({});
 });
+
+const SECRET_VARIABLES = {
+  ETCD_USER: 'root:zqxjuser',
+  ETCD_ENCRYPTION_KEY: 'zqxjkey==',
+  ETCD_LICENCE: 'zqxjone zqxjtwo',
+  ETCD_BACKUP: '{"id": "zqxjid", "path": "c:\\zqxjpath"}',
+  ETCD_SIGNER: '-----BEGIN KEY-----\nzqxjbody\n# zqxjcomment\nerror zqxjfailed\n-----END KEY-----',
+  ETCD_DSN: 'host=zqxjhost sslkey=zqxjssl',
+  ETCD_PIN: "'zqxjquoted'",
+  'ETCD_s3.access': 'zqxjlower',
+  ETCD_ROOT_PASSWORD: '"zqxjopen',
+  ETCD_INITIAL_CLUSTER_TOKEN: 'zqxjtoken',
+};
+
+it.for(['capnslog', 'zap'])(
+  'no output has a variable of a real etcd that logs with %s',
+  async (logger, context) => {
+    skipIfMissing(context, missingTools({ etcd: 'etcd-server' }));
+    const [client, peer] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
+    const flags = `--logger=${logger} --listen-client-urls=${client} --advertise-client-urls=${client} --listen-peer-urls=${peer}`;
+    const etcd = spawn('etcd', [...flags.split(' '), '--data-dir', folder.file('data')], {
+      env: { PATH: process.env['PATH'], ...SECRET_VARIABLES },
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    onTestFinished(() => void etcd.kill('SIGKILL'));
+    let log = '';
+    etcd.stderr.on('data', (chunk) => (log += chunk).includes('elected leader') && etcd.kill('SIGKILL'));
+    await once(etcd, 'close');
+    expect(findMarkers(log)).toEqual(findMarkers(Object.values(SECRET_VARIABLES).join(' ')));
+
+    const file = folder.write('log', log);
+    for (const flags of [[], ['--json']]) {
+      const { stdout, stderr } = await callCli('diagnose', file, ...flags);
+      expect(stdout, stderr).toContain('environment variable');
+      expect(findMarkers(stdout + stderr)).toEqual([]);
+    }
+    const { out } = await folder.imported(file);
+    expect(findMarkers(readFileSync(out, 'latin1'))).toEqual([]);
+    expect(await findLeaks(out, false)).toEqual({});
+  },
+);

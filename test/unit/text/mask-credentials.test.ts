@@ -100,6 +100,10 @@ it('masks a value whose line was cut', () => {
   expect(maskCredentials('{"msg":"x","token":"abc de')).toBe('{"msg":"x","token":"***');
 });
 
+it.each(['token=', 'A_B='])('masks a value of 20 MB after %s', (label) => {
+  expect(maskCredentials(`10:00:00 ${label}${'x'.repeat(2e7)} next`)).toBe(`10:00:00 ${label}*** next`);
+});
+
 it('masks a quoted password of any characters', () => {
   const random = new Random(TEST_SEED);
   for (let count = 0; count < 2_000; count++) {
