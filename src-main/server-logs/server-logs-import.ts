@@ -16,6 +16,7 @@ import { EventEvidence } from './event-evidence.ts';
 import { describeDistribution } from './facts/etcd-distribution.ts';
 import { LineStore } from './reading/line-store.ts';
 import { readServerLogs } from './reading/read-logs.ts';
+import type { FindZonesUs } from './clocks/logged-spans.ts';
 import { mergeLogs, type MergedLine } from './clocks/merged-logs.ts';
 import { buildImportNotes, splitImportNote, type ImportNote } from './import-notes.ts';
 import { ServerLogEventBuilder } from './inference/server-run.ts';
@@ -45,7 +46,11 @@ export interface InterleavedEvents {
   describe(): ImportNote[];
 }
 
-type Interleave = (cluster: ClusterLogSummary, clock: SourceClock) => InterleavedEvents;
+/** Another source of events from the same time as the logs. */
+interface Interleave {
+  readonly findZonesUs: FindZonesUs;
+  open(cluster: ClusterLogSummary, clock: SourceClock): InterleavedEvents;
+}
 
 /**
  * Imports a set of server log files.
@@ -72,9 +77,9 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
     throw new ExchangeError(
       `${untimed.file} has no timestamps, so it cannot be aligned with a history. Export the log with timestamps.`,
     );
-  const cluster = scanClusterLogs(chosen.logs, job.names);
+  const cluster = scanClusterLogs(chosen.logs, job.names, interleave?.findZonesUs);
   const clock = new SourceClock(job.spools);
-  const interleaved = interleave?.(cluster, clock);
+  const interleaved = interleave?.open(cluster, clock);
   const recording = new RunClock(clock, cluster, new EventEvidence(cluster), interleaved);
   const run = new ServerLogEventBuilder(cluster, recording, interleaved?.findFaultUs);
   const between = tasksBetweenLines(cluster, run);

@@ -11,7 +11,7 @@ import { getLoggedRange, type ClusterLogSummary } from '../../server-logs/server
 import type { ImportNote } from '../../server-logs/import-notes.ts';
 import { importServerLogs, type InterleavedEvents } from '../../server-logs/server-logs-import.ts';
 import { RUN_NS_MAX, UNTIMED_STEP_NS, type SourceClock } from '../../formats/importing/source-clock.ts';
-import { alignHistory, type HistoryPlacement } from './align-history.ts';
+import { HistoryAligner, type HistoryPlacement } from './history-aligner.ts';
 import { NodeMatcher } from './node-matcher.ts';
 import { readTestTimes } from './test-times.ts';
 
@@ -39,16 +39,19 @@ export function importHistoryWithLogs(
   });
   const [history = logs[0]] = job.inputs;
   const survey = surveyHistory(withProgress(0, 0.25), format);
-  const test = readTestTimes(history, testFiles);
+  const aligner = new HistoryAligner(survey.times, format === 'jepsen', readTestTimes(history, testFiles));
   const ops = readJobOps(withProgress(0.75, 1), format);
   let placement: HistoryPlacement | undefined;
   let run: ImportedRun;
   try {
     run = importServerLogs(
       { ...withProgress(0.25, 0.75), file: logs[0].file, inputs: logs },
-      (cluster, clock) => {
-        placement = alignHistory(survey.times, format === 'jepsen', test, getLoggedRange(cluster));
-        return new InterleavedHistory({ job, survey, ops }, placement, cluster, clock);
+      {
+        findZonesUs: (servers) => aligner.findZonesUs(servers),
+        open(cluster, clock) {
+          placement = aligner.place(getLoggedRange(cluster));
+          return new InterleavedHistory({ job, survey, ops }, placement, cluster, clock);
+        },
       },
     );
   } finally {

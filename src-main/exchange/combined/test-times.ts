@@ -17,6 +17,8 @@ export interface TestTimes {
   readonly localOriginUs: number | undefined;
   /** The local time of the first operation. */
   readonly localFirstOpUs: number | undefined;
+  /** The time from the first line of `jepsen.log` until the history began. */
+  readonly setupUs: number | undefined;
   /** Local time minus UTC. */
   readonly zoneUs: number | undefined;
 }
@@ -40,10 +42,12 @@ export function readTestTimes(history: InputFile, files: readonly InputFile[]): 
     readFile('test.edn').startUs ??
     log.startUs ??
     folders.map(parseZonedTime).find((atUs) => atUs !== undefined);
+  const beginUs = log.firstOpUs ?? log.originUs;
   return {
     startUs,
     localOriginUs: log.originUs,
     localFirstOpUs: log.firstOpUs,
+    setupUs: beginUs === undefined ? undefined : beginUs - (log.firstLineUs ?? beginUs),
     zoneUs: inferZone(log.firstLineUs, startUs),
   };
 }

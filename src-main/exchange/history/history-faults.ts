@@ -9,6 +9,7 @@ import type { Edn } from '../../formats/history/edn.ts';
 import { readEdn } from '../../formats/history/edn-reader.ts';
 import { ednToPlainText } from '../../formats/history/history-line.ts';
 import type { HistoryOp } from '../../formats/history/history-line.ts';
+import { readFaultType, readGrudge } from './nemesis-results.ts';
 
 /** A nemesis operation and its position in the history. */
 export interface NemesisOp {
@@ -58,7 +59,8 @@ export function deriveFaults(ops: readonly NemesisOp[]): ReadonlyMap<number, rea
     if (ends !== undefined)
       faults.end(ends, /^(?:kill|pause)/.test(ends) ? targets : parseFaultTargets(asked.op.value), asked);
     if (begins === undefined) continue;
-    const fault = faults.begin(begins, targets, asked);
+    const reported = asked.op.f === 'start' ? readFaultType((done ?? asked).op.value) : undefined;
+    const fault = faults.begin(begins, targets, asked, reported);
     if (fault !== undefined && INSTANT_FAULTS.has(begins)) faults.end(begins, undefined, done ?? asked);
   }
   return faults.moments;
@@ -134,8 +136,13 @@ class Faults {
     this.#taken = taken;
   }
 
-  /** Starts a fault and returns its id. Returns undefined if the operation only repeats an active fault. */
-  begin(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp): string | undefined {
+  /**
+   * Starts a fault and returns its id. Returns undefined if the operation only repeats an active fault.
+   *
+   * @param type The name under which the nemesis will end the fault.
+   * @param recordedType The type in the trace.
+   */
+  begin(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp, recordedType = type): string | undefined {
     const active = this.#active.get(type) ?? [];
     const id = idOf(op);
     const isKnown = active.some(
@@ -147,7 +154,7 @@ class Faults {
     this.#add(at, {
       kind: 'fault-started',
       fault,
-      type: wordOf(type),
+      type: wordOf(recordedType),
       targets: targets ?? [],
       parameters: parametersOf(op, targets),
     });
@@ -203,14 +210,14 @@ function wordOf(type: string): string {
  * blocks. Returns undefined if the nemesis was left to choose the targets, as with `:majority`.
  */
 function parseFaultTargets(value: Edn): readonly string[] | undefined {
+  const grudge = readGrudge(value);
+  if (grudge !== undefined) return linksOf(grudge);
   if (isName(value)) return parseFaultTargets([value]);
   if (value instanceof EdnTagged) return parseFaultTargets(value.value);
   if (value instanceof EdnSet) return parseFaultTargets([...value.items]);
   if (value instanceof Map) return parseFaultTargets([...value.keys()].map(parseMapKey));
   if (!Array.isArray(value) || value.length === 0 || value.length > TARGETS_MAX) return undefined;
   const [first, second] = value;
-  if (first instanceof EdnKeyword && first.name === 'isolated' && second instanceof Map)
-    return linksOf(second);
   // The value is a pair: the target nodes, and the action applied to them.
   if (value.length === 2 && second instanceof Map) return parseFaultTargets(first ?? null);
   const names = value

@@ -1,7 +1,7 @@
 /** Finds the causes of an incident, in the faults that a run recorded or else in its server logs. */
 import { selectClaims, type Cause, type ClaimedIncident } from '../../formats/model/diagnosis.ts';
 import type { Incident } from '../../formats/model/incidents.ts';
-import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
+import { hasServerClocks, type Coverage } from '../../trace/model/coverage/coverage.ts';
 import { hasBallots, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import { isNode } from '../../trace/model/events.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
@@ -99,7 +99,9 @@ async function explain(
   run: DiagnosedRun,
 ): Promise<Explanation> {
   const recorded = await explainByFaults(ask, incident, run);
-  const start = recorded.suspects.find(({ role }) => role !== 'prolonged');
+  // Without a fault to name, the rules for logs know better how certain a cause is.
+  const isUseful = !hasServerClocks(run.info.coverage) || recorded.suspects.some(({ injected }) => injected);
+  const start = isUseful ? recorded.suspects.find(({ role }) => role !== 'prolonged') : undefined;
   if (start?.certainty === 'logged') return recorded;
   if (hasServerClocks(run.info.coverage)) {
     const [claim] = selectClaims(incident.claims, 'leader-lost');
@@ -108,8 +110,9 @@ async function explain(
     if (stop) return addMemberFailures(logs, incident, stop);
     const suspects = explainByLogs(logs, incident).map((one) => addLaterSyncs(logs, incident, one));
     const began = doubtIsolation(logs, incident, suspects);
-    // What the servers logged outranks a fault whose effect is only estimated.
-    if (start && began[0]?.kind === 'unknown') return recorded;
+    // What the servers logged outranks a fault whose effect is only estimated, unless the two agree.
+    const isConfirmed = began[0]?.kind === start?.kind && began[0]?.node === start?.node;
+    if (start && (began[0]?.kind === 'unknown' || isConfirmed)) return recorded;
     const found = await addMissingQuorum(ask, logs, incident, began);
     return addMemberFailures(logs, incident, await completeLostQuorum(ask, logs, incident, found));
   }
@@ -195,10 +198,12 @@ async function explainByFaults(
     }
     return { suspects, lostMajority: null };
   }
-  // Server logs have injected faults only from a history, which explains nothing unless it is aligned with them.
-  const hasFaults =
-    !hasServerClocks(coverage) || (coverage.clients !== 'none' && coverage.alignment === undefined);
-  return hasFaults ? explainRecordedOutage(ask, incident, run) : { suspects, lostMajority: null };
+  return hasInjectedFaults(coverage) ? explainRecordedOutage(ask, incident, run) : { suspects, lostMajority: null };
+}
+
+/** Server logs have injected faults only from a history, which explains nothing unless it is aligned with them. */
+export function hasInjectedFaults(coverage: Coverage): boolean {
+  return !hasServerClocks(coverage) || (coverage.clients !== 'none' && coverage.alignment === undefined);
 }
 
 /** Other systems keep their own clocks, so a sleep can expire their timers. No estimate of a fault holds then. */

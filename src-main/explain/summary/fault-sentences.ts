@@ -256,8 +256,14 @@ export function isTimed({ certainty }: FaultClaim, { coverage }: TraceInfo): boo
   return certainty === 'likely' || hasClientTimes(coverage);
 }
 
+/** False for the faults of a history that is not aligned with the server logs. Only their lengths may be known. */
+export function isDated(fault: FaultClaim, info: TraceInfo): boolean {
+  const isFromHistory = fault.type === 'fault-active' || fault.how === 'killed' || fault.how === 'paused';
+  return isTimed(fault, info) && !(isFromHistory && info.coverage.alignment !== undefined);
+}
+
 function formatWhen(fault: FaultClaim, atNs: number, info: TraceInfo, preposition: string): string {
-  return isTimed(fault, info)
+  return isDated(fault, info)
     ? ` ${preposition} ${formatRunTime(info, atNs, getBoundRounding(preposition))}`
     : '';
 }

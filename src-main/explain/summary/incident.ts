@@ -32,7 +32,7 @@ import {
   isOutage,
 } from './describe-claims.ts';
 import { isStillDown, isUnsealed, listFailedOutages, listSeparatedMembers } from './failed-members.ts';
-import { findStartBound, isTimed, selectFaults } from './fault-sentences.ts';
+import { findStartBound, isDated, selectFaults } from './fault-sentences.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
 import { hasTakenLeaderDown } from './leader-down.ts';
@@ -130,7 +130,7 @@ function describeStart(
   const { atNs, claims } = incident;
   const own = selectFaults(claims, 'trigger', 'meanwhile');
   const hasTime = isInjected(incident)
-    ? own.every((fault) => isTimed(fault, info))
+    ? own.every((fault) => isDated(fault, info))
     : info.coverage.times !== 'none';
   if (!hasTime) return { isTimed: false, utc: null, time: 'unknown', when: 'unknown' };
   const bound = own[0]?.fromNs === atNs ? findStartBound(own[0]) : findLossBound(incident);

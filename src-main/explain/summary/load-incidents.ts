@@ -16,6 +16,7 @@ import { describeIncident } from './incident.ts';
 import { listRowOutages } from './leaderless-time.ts';
 import { loadTroubles } from './load-troubles.ts';
 import { loadRunRows } from './load-run-rows.ts';
+import { joinBlamedFaults } from './join-blamed-faults.ts';
 import { joinClusterStops } from './join-cluster-stops.ts';
 import { withholdRemedies } from './withhold-remedies.ts';
 
@@ -68,10 +69,8 @@ export async function loadIncidents(
   const troubles = await loadTroubles(ask, run);
   const failovers = hasServerClocks(info.coverage) ? [] : await markTransfers(ask, listFailovers(run), run);
   const transfersNs = failovers.filter(({ isTransfer }) => isTransfer).map(({ startedNs }) => startedNs);
-  const all = joinClusterStops(
-    addTroubles(findIncidents(run, info.coverage, transfersNs), troubles, run),
-    run,
-  );
+  const known = await joinBlamedFaults(ask, findIncidents(run, info.coverage, transfersNs), run);
+  const all = joinClusterStops(addTroubles(known, troubles, run), run);
   // The last outage decides whether the cluster recovered, so it is always listed.
   const last = all.findLast(isOutage);
   const writes = await loadSlowdowns(ask, run);

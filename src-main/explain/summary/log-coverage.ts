@@ -65,6 +65,8 @@ export function describeLogCoverage(logs: readonly MemberLog[] | undefined, info
   const names = writers.length > NAMED_MAX ? `${writers.length} nodes` : formatList(writers);
   const only = info.coverage.clusterSize === 'unknown' ? 'The' : 'Only the';
   return [
+    info.coverage.alignment !== undefined &&
+      'The history is not aligned with the logs, so its faults have no time and cannot be causes.',
     info.coverage.roles === 'none'
       ? 'Leaders are unknown, because the lab found no Raft role in these logs.'
       : isTerse && 'The logs may lack changes of role, so elections may be missing.',

@@ -14,6 +14,7 @@ import {
 } from '../clocks/causes.ts';
 import { correctClockSteps } from '../clocks/clock-steps.ts';
 import { alignClocks, toCommonClock, type ServerClock } from '../clocks/clocks.ts';
+import { convertToUtc, getLoggedSpan, type FindZonesUs, type LoggedSpan } from '../clocks/logged-spans.ts';
 import { findLogGaps, type LogGap } from '../inference/log-gaps.ts';
 import { findContradictions, type Contradiction } from '../inference/contradictions.ts';
 import { verifyLeaderClaims } from '../inference/leader-claims.ts';
@@ -67,6 +68,7 @@ export interface ClusterLogSummary extends ClusterMembers {
 export function scanClusterLogs(
   serverLogs: readonly ServerLog[],
   names: readonly NameRequest[] = [],
+  findZonesUs: FindZonesUs = () => [],
 ): ClusterLogSummary {
   const asGiven = surveyServers(serverLogs.map(addUnloggedStepDowns).map(verifyLeaderClaims));
   const completed = asGiven.logs.map(
@@ -74,8 +76,8 @@ export function scanClusterLogs(
   );
   const asLogged = completed.some((log) => log.hasImpliedFacts) ? surveyServers(completed) : asGiven;
   const revised = replaceLogs(asLogged, reviseLifecycles(asLogged.servers, asLogged.members));
-  const corrected = correctClockSteps(revised.servers.map((server) => server.logs));
-  const { members, logs, servers } = replaceLogs(revised, corrected);
+  const corrected = replaceLogs(revised, correctClockSteps(revised.servers.map((server) => server.logs)));
+  const { members, logs, servers } = replaceLogs(corrected, convertToUtc(corrected.servers, findZonesUs));
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
     firstUs: Math.min(...server.logs.map(({ firstUs }) => firstUs)),
@@ -140,13 +142,19 @@ export function scanClusterLogs(
 }
 
 /** Returns the times of the first and the last line on the common clock. */
-export function getLoggedRange({ servers, clocks }: ClusterLogSummary): { fromUs: number; toUs: number } {
+export function getLoggedRange({ servers, clocks }: ClusterLogSummary): LoggedSpan {
   const times = servers.flatMap(({ logs }, at) => {
     const clock = clocks[at];
     const ownTimes = logs.flatMap(({ firstUs, lastUs }) => [firstUs, lastUs]);
     return clock === undefined ? ownTimes : ownTimes.map((atUs) => toCommonClock(clock, atUs));
   });
-  return { fromUs: Math.min(...times), toUs: Math.max(...times) };
+  const spans = servers.map(getLoggedSpan);
+  return {
+    fromUs: Math.min(...times),
+    toUs: Math.max(...times),
+    isZoned: spans.every(({ isZoned }) => isZoned),
+    beginsWithStart: spans.some(({ beginsWithStart }) => beginsWithStart),
+  };
 }
 
 type SurveyedServers = Pick<ClusterLogSummary, 'members' | 'servers'> & { logs: readonly ServerLogSummary[] };

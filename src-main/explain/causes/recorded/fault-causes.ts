@@ -7,6 +7,7 @@ import { isInferredFault } from '../../../trace/model/faults/inferred.ts';
 import { REAL_STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
 import { isLeaderlessProtocol } from '../../../trace/model/protocols/protocols.ts';
 import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import { formatList } from '../../wording/format.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
@@ -276,9 +277,23 @@ async function loadPhases(
   // A follower may have started its elections long before it deposed the leader.
   const candidacy = loaded[0]?.events.find((event) => event.kind === 'role' && event.to === 'candidate');
   const fromNs = Math.min(incident.atNs, candidacy?.atNs ?? Infinity) - AFTERMATH_TIMEOUTS * timers.maxNs;
-  const faults = await loadImpairments(ask, run, { fromNs, toNs: loaded.at(-1)?.toNs ?? fromNs }, timers);
+  const range = { fromNs, toNs: loaded.at(-1)?.toNs ?? fromNs };
+  const possible = run.faults.filter((fault) => !isTooBrief(fault, incident, run));
+  const faults = await loadImpairments(ask, { ...run, faults: possible }, range, timers);
   const phases = loaded.map((phase) => ({ ...phase, impairments: [...faults.keys()] }));
   return { phases, faults, unstarted: loaded[0]?.unstarted ?? [] };
+}
+
+/**
+ * True for a fault of a nemesis that ended before it could make a node time out. Its effect outlasts it by at most its
+ * own length, which is how far TCP can have backed off. A kill ends a leadership however soon the node is back.
+ */
+function isTooBrief(fault: FaultRow, { claims }: ClaimedIncident, { info }: DiagnosedRun): boolean {
+  const [loss] = selectClaims(claims, 'leader-lost');
+  const hasElection = selectClaims(claims, 'leader-elected').length > 0;
+  if (!hasServerClocks(info.coverage) || !loss || !hasElection || fault.toNs === null) return false;
+  const neededNs = Math.max(WINDOW_NS.harmfulDelay, loss.atNs - fault.toNs);
+  return getFaultEffect(fault).cause !== 'restart' && fault.toNs - fault.fromNs < neededNs;
 }
 
 async function loadImpairments(
