@@ -104,7 +104,7 @@ export * from '../experiments/model/lower-bounds.ts';
 export * from '../experiments/model/measure-amounts.ts';
 export * from '../experiments/model/real-run.ts';
 export * from '../experiments/model/results.ts';
-export { keepPlanScrapeLines } from '../experiments/model/scrape-lines.ts';
+export { keepPlanScrapeLines } from '../formats/model/scrape-lines.ts';
 export type * from '../experiments/model/plan.ts';
 export type * from '../experiments/model/what-if.ts';
 export * from '../experiments/model/plan-request.ts';

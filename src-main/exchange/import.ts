@@ -8,6 +8,7 @@ import { readImportSummary } from '../formats/model/import-summary.ts';
 import { importCcf } from './ccf/ccf-import.ts';
 import { importHistoryWithLogs } from './combined/combined-import.ts';
 import { listRunFiles } from './combined/run-files.ts';
+import { describeScrapes } from './describe-scrapes.ts';
 import { importHistory } from './history/history-import.ts';
 import { resolveHistoryFiles } from '../formats/history/history-source.ts';
 import { containsHistory, isFolder } from '../formats/history/find-history.ts';
@@ -20,7 +21,7 @@ import type { ImportOptions, ImportOutcome, ImportExportProgress } from './excha
 import { SpoolReplayError } from '../formats/importing/replayed-spools.ts';
 import { importServerLogs } from '../server-logs/server-logs-import.ts';
 import { removePartialOutput, getImportScratchFolder } from '../formats/files/partial-output.ts';
-import { findInputFiles } from '../formats/files/input-files.ts';
+import { findInputFiles, type FoundFile } from '../formats/files/input-files.ts';
 import type { InputFile } from '../formats/files/input-file.ts';
 import { selectInputs } from './select-inputs.ts';
 import { markMissingEvents } from '../trace/repair.ts';
@@ -57,6 +58,7 @@ export async function importTrace(
   const given = history?.taken === undefined ? [options] : history.files.map((file) => ({ file }));
   const scratchFolder = getImportScratchFolder(part);
   const notes = history?.taken === undefined ? [] : [history.taken.text];
+  let found: readonly FoundFile[] = [];
   let known: readonly InputFile[] = [];
   // The user does not know the paths of extracted files.
   const relabel = (message: string): string =>
@@ -70,7 +72,7 @@ export async function importTrace(
   const extracting = (done: number, total: number): void => progress({ phase: 'extracting', done, total });
   const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
   try {
-    const found = await findInputFiles([...given, ...more], scratchFolder, extracting);
+    found = await findInputFiles([...given, ...more], scratchFolder, extracting);
     const beside =
       history !== undefined && isFolder(options.file)
         ? ((await findFilesBeside(history.files[0], scratchFolder, extracting).catch(skipLogs)) ?? [])
@@ -126,7 +128,11 @@ export async function importTrace(
       ...(summary && { summary }),
     };
   } catch (error) {
+    const isCopy = ({ file, argument }: FoundFile): boolean =>
+      file.startsWith(scratchFolder) || [options, ...more][argument]?.name !== undefined;
+    const scrapes = error instanceof ExchangeError ? describeScrapes(found, isCopy) : undefined;
     removePartialOutput(part);
+    if (scrapes !== undefined) throw new ExchangeError(scrapes, { cause: error });
     if (error instanceof SpoolReplayError)
       throw new ExchangeError(`${options.file}: ${error.message}.`, { cause: error });
     if (error instanceof Error) error.message = relabel(error.message);

@@ -64,7 +64,7 @@ function readFileTimes(file: string): FileTimes {
   const times: FileTimes = {};
   let previous = '';
   try {
-    for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX })) {
+    for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX, replacesNoBreakSpaces: true })) {
       // A pretty-printed map may have the value on the line after its key.
       times.startUs ??= parseZonedTime(START_TIME.exec(`${previous} ${text}`)?.[1]);
       previous = text.slice(-100);

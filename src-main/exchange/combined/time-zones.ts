@@ -28,7 +28,11 @@ export function findZoneDifferenceUs(logs: readonly LoggedSpan[], test: TestSpan
   const toUs = Math.max(...logs.map((log) => log.toUs));
   // Jepsen starts the servers before the first operation.
   const latestStartUs = logs.some((log) => log.beginsWithStart) ? test.fromUs : test.toUs;
-  const leastUs = Math.max(fromUs - latestStartUs - SLACK_US, toUs - test.toUs - SLACK_US, -DIFFERENCE_MAX_US);
+  const leastUs = Math.max(
+    fromUs - latestStartUs - SLACK_US,
+    toUs - test.toUs - SLACK_US,
+    -DIFFERENCE_MAX_US,
+  );
   const mostUs = Math.min(
     fromUs - test.fromUs + Math.max(test.setupUs + SLACK_US, SETUP_US),
     toUs - test.fromUs + SLACK_US,

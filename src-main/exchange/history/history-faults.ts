@@ -142,7 +142,12 @@ class Faults {
    * @param type The name under which the nemesis will end the fault.
    * @param recordedType The type in the trace.
    */
-  begin(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp, recordedType = type): string | undefined {
+  begin(
+    type: string,
+    targets: readonly string[] | undefined,
+    { op, at }: NemesisOp,
+    recordedType = type,
+  ): string | undefined {
     const active = this.#active.get(type) ?? [];
     const id = idOf(op);
     const isKnown = active.some(

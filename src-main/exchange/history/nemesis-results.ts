@@ -19,7 +19,7 @@ export function readGrudge(value: Edn): ReadonlyMap<string, Edn> | undefined {
 export function readFaultType(value: Edn): string | undefined {
   if (readGrudge(value) !== undefined) return 'partition';
   if (!(value instanceof Map)) return undefined;
-  const [tag = '', ...others] = new Set(value.values().map(getTag));
+  const [tag = '', ...others] = new Set(Array.from(value.values(), getTag));
   return others.length === 0 ? PROCESS_FAULTS.get(tag) : undefined;
 }
 

@@ -1,5 +1,10 @@
 /** Reads the fsync histogram and the peer round-trip times from saved scrapes of etcd's `/metrics`. */
-import { FSYNC_METRIC, FSYNC_METRICS, HASHICORP_METRIC, ROUND_TRIP_METRIC } from '../model/scrape-lines.ts';
+import {
+  FSYNC_METRIC,
+  FSYNC_METRICS,
+  HASHICORP_METRIC,
+  ROUND_TRIP_METRIC,
+} from '../../formats/model/scrape-lines.ts';
 import { findQuantileBucket, getQuantileMs, type Bucket } from './histogram.ts';
 import { PlanError } from './plan-error.ts';
 import { readHistograms, type HistogramSample } from './prometheus-text.ts';

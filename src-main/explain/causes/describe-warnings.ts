@@ -1,7 +1,8 @@
 /** Puts the warnings that support a cause into plain words. The member that logged them is the subject. */
 import { formatDuration } from '../../text/time-format.ts';
+import { formatUtcTime } from '../../text/utc-time.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
-import { formatCount, formatList } from '../wording/format.ts';
+import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import type { FailedConnections } from '../../formats/model/diagnosis.ts';
 import { describeConnections } from './describe-connections.ts';
 import type { Warning } from './log-evidence.ts';
@@ -16,6 +17,10 @@ interface Details {
   readonly isReceiver: boolean;
   /** The quoted error after a colon, or an empty string. */
   readonly error: string;
+  /** For a TLS error, a clause with the expiry of the certificate, or else the quoted error. */
+  readonly tlsReason: string;
+  readonly remote: string;
+  readonly keyless: Warning['keyless'];
 }
 
 const UNNAMED_PEER = 'a peer';
@@ -40,7 +45,17 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   'peer-unresolved': ({ peers }) => `The name of ${peers} could not be resolved`,
   'higher-term': ({ peers }) => `It received a higher term from ${peers}, and stepped down`,
   'cluster-mismatch': ({ peers }) => `Requests to or from ${peers} failed with a cluster ID mismatch`,
-  certificate: ({ peers, error }) => `TLS with ${peers} failed${error}`,
+  certificate: ({ peers, tlsReason }) => `TLS with ${peers} failed${tlsReason}`,
+  'rejected-certificate': ({ times, tlsReason }) =>
+    `${pluralize(times, 'TLS connection')} failed${tlsReason}`,
+  'gossip-key': ({ remote, keyless }) => {
+    if (keyless === 'self') return `It has no gossip key, but ${remote} has one`;
+    return keyless
+      ? `It has a gossip key, but ${remote} has none`
+      : `Its gossip key does not decrypt the messages of ${remote}`;
+  },
+  'loopback-peer': ({ peers }) =>
+    `Connections to ${peers} were refused. They went to a loopback address, although the cluster uses a network`,
   membership: ({ error }) => `It reported a problem with the membership${error}`,
   'data-mismatch': ({ peers }) => `Its data differed from that of ${peers}`,
   'follower-ahead': ({ peers }) => `It was the leader, but had a lower revision than ${peers}`,
@@ -62,9 +77,8 @@ const REDACTED = /^#[0-9a-f]+$/;
 
 /** Returns one observation for each member and kind of warning. Members that say the same share one. */
 export function describeWarnings(warnings: readonly Warning[]): Observation[] {
-  const byWriter = Map.groupBy(
-    warnings,
-    ({ source, about, isReceiver }) => `${source} ${about} ${isReceiver}`,
+  const byWriter = Map.groupBy(warnings, ({ source, about, isReceiver, expiredAtMs, remote, keyless }) =>
+    [source, about, isReceiver, expiredAtMs, remote, keyless].join(),
   );
   const byText = Map.groupBy(byWriter.values(), describe);
   return [...byText].map(([text, groups]) => {
@@ -97,13 +111,21 @@ function describe(group: readonly Warning[]): string {
   const times = group.reduce((sum, one) => sum + one.times, 0);
   const worstNs = group.reduce((worst, one) => Math.max(worst, one.worstNs ?? 0), 0);
   const sentence = group[0] && (SENTENCES[group[0].about] ?? findFailureSentence(group[0].about));
+  const error = quoteError(group.find((one) => one.error !== undefined)?.error);
+  const { expiredAtMs, remote = 'another agent', keyless } = group[0] ?? {};
   return `${
     sentence?.({
       times,
       took: worstNs === 0 ? undefined : `${times > 1 ? 'up to ' : ''}${formatDuration(worstNs)}`,
       isReceiver: group.every(({ isReceiver }) => isReceiver),
       peers: formatList(listPeers(group)) || UNNAMED_PEER,
-      error: quoteError(group.find(({ error }) => error !== undefined)?.error),
+      error,
+      tlsReason:
+        expiredAtMs === undefined
+          ? error
+          : `, because a certificate expired at ${formatUtcTime(expiredAtMs * 1e3)}`,
+      remote,
+      keyless,
     }) ?? 'It logged a warning'
   }.`;
 }

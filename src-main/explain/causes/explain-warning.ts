@@ -1,11 +1,13 @@
 /** Says what a warning means if the lab recognises it, although it belongs to no incident. */
 import type { WarningExplanation } from '../../formats/model/warning-account.ts';
 import { formatDuration } from '../../text/time-format.ts';
+import { uncapitalize } from '../../text/words.ts';
 import type { LoggedMessage, WarningSpan } from '../../trace/model/logged-warnings.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { isServerWarningKind, nameServerWarning } from '../../trace/wording/describe-server-warning.ts';
 import type { RunEvents } from './run-events.ts';
 import { getNextCheck } from './next-checks.ts';
+import { nameRejectionCause, REJECTION_KINDS } from './rejection-causes.ts';
 import { getSystemFamily } from './system-family.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { getWarningCheck } from './warning-checks.ts';
@@ -49,6 +51,8 @@ export function explainWarning(
         fromNs <= span.toNs + WINDOW_NS.sameEvent,
     ),
   );
+  if (REJECTION_KINDS.includes(about) && own.length > 0)
+    return { meaning: `a ${uncapitalize(nameRejectionCause(own))}`, check: getWarningCheck(about, family) };
   const peers = formatList([...new Set(own.flatMap(({ peer }) => peer ?? []))].sort());
   const worstNs = own.reduce((worst, burst) => Math.max(worst, burst.worstNs ?? 0), 0);
   const name = nameServerWarning(

@@ -198,7 +198,9 @@ async function explainByFaults(
     }
     return { suspects, lostMajority: null };
   }
-  return hasInjectedFaults(coverage) ? explainRecordedOutage(ask, incident, run) : { suspects, lostMajority: null };
+  return hasInjectedFaults(coverage)
+    ? explainRecordedOutage(ask, incident, run)
+    : { suspects, lostMajority: null };
 }
 
 /** Server logs have injected faults only from a history, which explains nothing unless it is aligned with them. */

@@ -8,7 +8,11 @@ import { singleOut, type Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 
 export const UNREACHABLE_KINDS: readonly ServerWarningKind[] = ['peer-timeout', 'peer-unresolved'];
-export const MISMATCH_KINDS: readonly ServerWarningKind[] = ['cluster-mismatch', 'certificate'];
+export const MISMATCH_KINDS: readonly ServerWarningKind[] = [
+  'cluster-mismatch',
+  'certificate',
+  'loopback-peer',
+];
 
 /** Stands for a peer whose address the logs do not connect with a member. */
 const UNNAMED_PEER = '';
@@ -105,9 +109,10 @@ export function blameRoutes(warnings: readonly Warning[]): Suspect[] {
   ];
 }
 
-/** Blames the configuration for cluster ID mismatches and TLS errors between members. */
+/** Blames the configuration for cluster ID mismatches, TLS errors and loopback addresses between members. */
 export function blameConfiguration(warnings: readonly Warning[], certainty: 'logged' | 'likely'): Suspect[] {
-  return [...Map.groupBy(warnings, ({ about }) => about)].map(([about, group]) => {
+  return [...Map.groupBy(warnings, ({ about }) => about)].flatMap(([about, group]): Suspect | Suspect[] => {
+    if (about === 'loopback-peer') return blameLoopbackAddresses(group);
     const times = group.reduce((sum, one) => sum + one.times, 0);
     const pairs = group.flatMap(({ source, peer }) => (peer === undefined ? [] : [[source, peer]]));
     const suspect = singleOut(pairs);
@@ -124,4 +129,16 @@ export function blameConfiguration(warnings: readonly Warning[], certainty: 'log
       observations: describeWarnings(group),
     };
   });
+}
+
+function blameLoopbackAddresses(warnings: readonly Warning[]): Suspect[] {
+  return [...Map.groupBy(warnings, ({ peer }) => peer ?? null)].map(([node, own]) => ({
+    kind: 'misconfiguration',
+    warning: 'loopback-peer',
+    node,
+    certainty: 'likely',
+    title: ['Wrong advertised address', 'for'],
+    check: SPECIFIC_CHECKS.loopback,
+    observations: describeWarnings(own),
+  }));
 }

@@ -107,6 +107,12 @@ export const SPECIFIC_CHECKS = {
     'Whether that machine was up, and still had the same address. Then the routes and firewalls on the way.',
   quota: 'etcdctl alarm list, the database size of each node, and whether automatic compaction is on.',
   certificate: 'The validity and the names of the peer certificates, and the clocks of the nodes.',
+  rejectedCertificate:
+    'The validity, the names and the authority of the certificates at both ends, and their clocks. The addresses in the lines show whether clients or other nodes were affected.',
+  gossipKey:
+    'Whether all agents have the same encrypt setting. A keyring file in the data folder overrides it. If the address is not an agent, what else connects to the gossip port.',
+  loopback:
+    'The address that this node advertises to its peers, such as --initial-advertise-peer-urls, advertise or cluster_addr, and its entry in the list of peers. Another machine cannot be reached at a loopback address.',
   clockDifference:
     'Whether all nodes synchronize their clocks with the same time source. Raft itself does not need synchronized clocks.',
   delay: 'The sync latency, the CPU and the network of the nodes, and expensive requests at that time.',

@@ -115,7 +115,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
             nodes,
             atNs: Math.max(atNs, 0),
             time:
-              info.coverage.times === 'none'
+              info.coverage.times === 'none' || (isInjection && info.coverage.alignment !== undefined)
                 ? 'unknown'
                 : `${atNs < 0 ? 'before' : (bound ?? '')} ${formatRunTime(info, Math.max(atNs, 0), getBoundRounding(atNs < 0 ? 'before' : bound))}`.trim(),
             text,

@@ -23,6 +23,7 @@ import {
   explainRecentRefusals,
 } from './process-causes.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
+import { blameRejections, isRejection, REJECTION_KINDS } from './rejection-causes.ts';
 import type { Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { askForMore, createUnknown, narrowToUnreachable } from './unknown-cause.ts';
@@ -49,7 +50,12 @@ export function explainTrouble(logs: LogEvidence, incident: ClaimedIncident): Su
     toNs: incident.toNs ?? logs.run.info.durationNs,
     hadPeers: selectClaims(incident.claims, 'lost-contact', 'failed-elections').length > 0,
   };
+  if (isRejection(incident))
+    return REJECTION_KINDS.flatMap((about) => blameRejections(logs, incident, about, 'logged'));
   const found = explainByKind(logs, incident, trouble);
+  // A server that cannot join reports that it has no peers, which the key explains.
+  if (found.every(({ kind }) => kind === 'misconfiguration'))
+    found.unshift(...blameRejections(logs, incident, 'gossip-key', 'likely'));
   if (found.length > 0) return found;
   const { node, fromNs, toNs } = trouble;
   const clues = logs.warnings([...UNREACHABLE_KINDS, 'peer-refused', 'snapshot-failed'], fromNs, toNs);

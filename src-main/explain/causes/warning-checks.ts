@@ -30,6 +30,8 @@ const SIGNS: Partial<Record<ServerWarningKind, { kind: CauseKind; check?: Specif
   'higher-term': { kind: 'disruptive-member' },
   'cluster-mismatch': { kind: 'misconfiguration' },
   certificate: { kind: 'misconfiguration', check: 'certificate' },
+  'rejected-certificate': { kind: 'misconfiguration', check: 'rejectedCertificate' },
+  'gossip-key': { kind: 'misconfiguration', check: 'gossipKey' },
   membership: { kind: 'misconfiguration' },
   'peer-removed': { kind: 'removed-member', check: 'removal' },
 };

@@ -8,6 +8,7 @@ import type { LoggedMessage, LogLevel, WarningSpan } from '../../trace/model/log
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { loadEach } from '../../trace/model/queries/batch-queries.ts';
+import { isRejection } from '../causes/rejection-causes.ts';
 import { loadRunEvents } from '../causes/run-events.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { CONSEQUENCES } from './add-troubles.ts';
@@ -24,6 +25,8 @@ interface Scope extends TimeInterval {
   readonly cited: ReadonlySet<string>;
   readonly isExplained: boolean;
   readonly isPlanned: boolean;
+  /** False for rejected connections, which explain no other warning. */
+  readonly hasConsequences: boolean;
 }
 
 const TRANSIENT_REASON = 'Logged only while nodes started, stopped or transferred leadership';
@@ -94,6 +97,7 @@ async function loadScope(ask: TraceQueryFunction, incident: Incident, { run }: R
   }
   if (cited.has('failed-start')) cited.add('fatal');
   if (cited.has('own-cluster') || cited.has('unlisted-server')) cited.add('membership');
+  if (cited.has('loopback-peer')) cited.add('peer-refused');
   if (cited.has('quota')) cited.add('quota-cleared');
   const ends = [...faults, ...claims].map((part) => ('toNs' in part ? (part.toNs ?? Infinity) : 0));
   return {
@@ -102,6 +106,7 @@ async function loadScope(ask: TraceQueryFunction, incident: Incident, { run }: R
     cited,
     isExplained: causes[0]?.kind !== 'unknown',
     isPlanned: isPlanned(incident, run.info),
+    hasConsequences: !isRejection(incident),
   };
 }
 
@@ -113,8 +118,9 @@ function judgeSpan(
 ): Verdict {
   const { harmless, meanings } = message;
   if (harmless !== undefined) return 'harmless';
-  const around = scopes.filter(({ fromNs, toNs }) => fromNs <= span.fromNs && span.toNs <= toNs);
-  if (around.some(({ cited }) => meanings.some((meaning) => cited.has(meaning)))) return 'evidence';
+  const covering = scopes.filter(({ fromNs, toNs }) => fromNs <= span.fromNs && span.toNs <= toNs);
+  if (covering.some(({ cited }) => meanings.some((meaning) => cited.has(meaning)))) return 'evidence';
+  const around = covering.filter(({ hasConsequences }) => hasConsequences);
   if (isPartOfStart(message, span, loaded)) return 'harmless';
   if (!isUsual(message, CONSEQUENCES) || around.length === 0) return 'other';
   // Without timestamps, a line may have been written long after the incident.

@@ -8,6 +8,7 @@ import {
 } from '../../formats/model/diagnosis.ts';
 import type { Incident } from '../../formats/model/incidents.ts';
 import { formatDuration } from '../../text/time-format.ts';
+import { uncapitalize } from '../../text/words.ts';
 import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import { haltsNode } from '../../trace/model/faults/effects.ts';
@@ -267,7 +268,8 @@ function formatSpecificStart(
   // A transfer at shutdown is part of that shutdown.
   const [cause, other] = began.filter(({ kind }, index) => index === 0 || kind !== 'transfer');
   if (cause === undefined || other !== undefined) return undefined;
-  if (cause.warning !== undefined) return formatFailure(cause, { subject });
+  if (cause.warning !== undefined)
+    return formatFailure(cause, { subject }) ?? `of a ${uncapitalize(cause.title)}`;
   const down = selectClaims(claims, 'node-down').filter(
     ({ node, timing }) => timing === 'trigger' && node === (cause.node ?? node),
   );

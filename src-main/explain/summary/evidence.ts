@@ -1,13 +1,15 @@
 /** Selects the events that support the description of an incident. */
 import type { NodeId } from '../../consensus/replica.ts';
+import { selectClaims } from '../../formats/model/diagnosis.ts';
 import type { Incident, IncidentEvidence } from '../../formats/model/incidents.ts';
 import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import type { EventDetail } from '../../trace/model/queries/rows.ts';
-import { getWarningInterval } from '../../trace/model/server-warnings.ts';
+import { getWarningInterval, type ServerWarning } from '../../trace/model/server-warnings.ts';
 import { readSourceLines } from '../../trace/model/source-lines.ts';
+import { isRejection, REJECTION_KINDS } from '../causes/rejection-causes.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 
@@ -58,7 +60,11 @@ export async function loadEvidence(
   await load(sinceNs - WINDOW_NS.burst, sinceNs, ['complaint']);
   await load(sinceNs, getAftermathEndNs(incident, info) + WINDOW_NS.lastWarnings, ['complaint']);
   for (const { id, event } of found.values())
-    if (event.kind === 'complaint' && getWarningInterval(event).toNs < sinceNs) found.delete(id);
+    if (
+      event.kind === 'complaint' &&
+      (getWarningInterval(event).toNs < sinceNs || isUnrelated(event, incident))
+    )
+      found.delete(id);
   for (const fault of faults.slice(0, SHOWN_MAX)) {
     const nodes = fault.targets.filter((target) => info.nodes.includes(target));
     for (const ns of fault.toNs === null ? [fault.fromNs] : [fault.fromNs, fault.toNs]) {
@@ -73,10 +79,7 @@ export async function loadEvidence(
   return events.map(({ id, text, event, omitted }) => ({
     id,
     atNs: event.atNs,
-    time:
-      info.coverage.times === 'none' && hasServerClocks(info.coverage)
-        ? 'unknown'
-        : `${isDatedLate(event) ? 'before ' : ''}${formatRunTime(info, event.atNs, 3)}`,
+    time: formatEvidenceTime(event, info),
     text,
     sourceLines: readSourceLines(event).filter(({ file, line }) => {
       const key = `${file}:${line}`;
@@ -84,6 +87,19 @@ export async function loadEvidence(
     }),
     ...(omitted && { omitted }),
   }));
+}
+
+/** Rejected connections, which may be those of clients, are evidence only where they are claimed. */
+function isUnrelated({ about }: ServerWarning, incident: Incident): boolean {
+  const isClaimed = selectClaims(incident.claims, 'warnings').some((claim) => claim.about === about);
+  return !isClaimed && (REJECTION_KINDS.includes(about) || isRejection(incident));
+}
+
+function formatEvidenceTime(event: TraceEvent, info: TraceInfo): string {
+  const { times, alignment } = info.coverage;
+  const isUnaligned = alignment !== undefined && event.via === undefined && FAULT_KINDS.includes(event.kind);
+  if (isUnaligned || (times === 'none' && hasServerClocks(info.coverage))) return 'unknown';
+  return `${isDatedLate(event) ? 'before ' : ''}${formatRunTime(info, event.atNs, 3)}`;
 }
 
 /** Keeps the first events, the last ones and the last election win, and explains the gaps that this leaves. */

@@ -76,8 +76,13 @@ export function selectOpenFailures(incidents: readonly Incident[]): Incident[] {
     ({ kind, recovered, claims, causes }) =>
       (kind === 'fault' || kind === 'crash-loop') &&
       recovered !== 'yes' &&
-      (listFailedOutages({ claims }).length > 0 || causes[0]?.warning !== undefined),
+      (listFailedOutages({ claims }).length > 0 || isFailureCause(causes[0])),
   );
+}
+
+/** True if the cause is that a member cannot start, join or serve. */
+export function isFailureCause(cause: Cause | undefined): boolean {
+  return cause?.warning !== undefined && MEMBER_FAILURES.has(cause.warning);
 }
 
 /** Returns a clause such as `n1 had damaged data`, or undefined for any other cause. */

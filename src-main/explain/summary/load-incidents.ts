@@ -9,6 +9,7 @@ import type { TraceQueryFunction } from '../../trace/model/queries/query-functio
 import { listFailovers } from '../elections/failovers.ts';
 import { markTransfers } from '../elections/mark-transfers.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
+import { addRejections } from './add-rejections.ts';
 import { addTroubles } from './add-troubles.ts';
 import { isOutage } from './describe-claims.ts';
 import { findIncidents, type RunRows, type IncidentRows } from './find-incidents.ts';
@@ -70,7 +71,11 @@ export async function loadIncidents(
   const failovers = hasServerClocks(info.coverage) ? [] : await markTransfers(ask, listFailovers(run), run);
   const transfersNs = failovers.filter(({ isTransfer }) => isTransfer).map(({ startedNs }) => startedNs);
   const known = await joinBlamedFaults(ask, findIncidents(run, info.coverage, transfersNs), run);
-  const all = joinClusterStops(addTroubles(known, troubles, run), run);
+  const all = addRejections(
+    joinClusterStops(addTroubles(known, troubles, run), run),
+    troubles.rejections,
+    run,
+  );
   // The last outage decides whether the cluster recovered, so it is always listed.
   const last = all.findLast(isOutage);
   const writes = await loadSlowdowns(ask, run);

@@ -8,6 +8,7 @@ import type { TraceQueryFunction } from '../../trace/model/queries/query-functio
 import type { ServerWarning } from '../../trace/model/server-warnings.ts';
 import { getSnapshotReceiver } from '../causes/log-evidence.ts';
 import { MEMBER_FAILURES } from '../causes/member-failures.ts';
+import { REJECTION_KINDS } from '../causes/rejection-causes.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from './find-incidents.ts';
 import { loadInPages, loadRunEvents, type LoadedEvent } from '../causes/run-events.ts';
@@ -31,6 +32,7 @@ const THRESHOLDS: Readonly<Partial<Record<ServerWarningKind, Threshold>>> = {
   'liveness-failed': {},
   'cluster-mismatch': {},
   certificate: {},
+  'loopback-peer': {},
   'peer-timeout': {},
   'peer-unresolved': { forNs: 10e9 },
   'peer-refused': {},
@@ -77,6 +79,8 @@ const FIRST_ELECTED_TERM = 2;
 export interface LoadedTroubles {
   /** In time order. */
   readonly troubles: Trouble[];
+  /** The rejected connections of each member, by kind. They are not among the troubles, because clients cause them too. */
+  readonly rejections: readonly ClaimOf<'warnings'>[];
   /** The time until which the members may still have been starting. */
   readonly startupEndNs: number;
   /** The members whose own logs end while they have no leader, with the time since when. */
@@ -143,6 +147,7 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
   const dropped = new Set(kinds.flatMap((alike) => alike.slice(TROUBLES_MAX)));
   return {
     troubles: troubles.filter((trouble) => !dropped.has(trouble)).sort((a, b) => a.fromNs - b.fromNs),
+    rejections: findRejections(warnings),
     startupEndNs,
     unledSinceNs,
     isFirstElectionUnlogged: roles.some(
@@ -210,6 +215,16 @@ function findWarningRuns(warnings: readonly (ServerWarning & Sign)[], startupEnd
     if (about === 'slow-disk') return [{ type: 'slow-syncs', node: source, ...sum }];
     return [{ type: 'warnings', node: source, about, ...(peer === undefined ? {} : { peer }), ...sum }];
   });
+}
+
+function findRejections(warnings: readonly (ServerWarning & Sign)[]): ClaimOf<'warnings'>[] {
+  const rejections = warnings.filter(({ about }) => REJECTION_KINDS.includes(about));
+  return splitIntoRuns(rejections, ({ about, source }) => `${about} ${source}`, Infinity).map((signs) => ({
+    type: 'warnings',
+    node: signs[0].source,
+    about: signs[0].about,
+    ...addUp(signs),
+  }));
 }
 
 /** Finds the members to which snapshot transfers kept failing. */

@@ -23,6 +23,8 @@ export interface ReadLinesOptions {
   readonly keepsSpaces?: boolean;
   /** Also yields the lines that are empty or have only spaces. */
   readonly keepsBlankLines?: boolean;
+  /** Set this for a log, which gets no-break spaces when it is copied from a web page or a chat. */
+  readonly replacesNoBreakSpaces?: boolean;
   /** Called as the file is read. */
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
 }
@@ -43,6 +45,7 @@ export function* readLines(
     toleratesDamage = false,
     keepsSpaces = false,
     keepsBlankLines = false,
+    replacesNoBreakSpaces = false,
     progress,
   }: ReadLinesOptions,
 ): Generator<NumberedLine> {
@@ -59,7 +62,7 @@ export function* readLines(
       // Null bytes end a line, but do not count as one. Searching first is much faster than the pattern alone.
       const parts = chunk.includes('\0') ? chunk.split(/\0+/) : [chunk];
       for (const [part, text] of parts.entries()) {
-        const pieces = text.split('\n');
+        const pieces = (replacesNoBreakSpaces ? text.replaceAll('\u00A0', ' ') : text).split('\n');
         for (let at = 0; at < pieces.length; at++) {
           if (part > 0 || at > 0) {
             // A log copied from a terminal contains colour codes.

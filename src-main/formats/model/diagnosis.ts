@@ -272,8 +272,8 @@ export interface Cause {
   /** For an `unknown` cause, the node that had no quorum: either its peers were down, or it was cut off from them. */
   readonly withoutQuorum?: NodeId;
   /**
-   * For a node that cannot start, join or serve, the [kind of warning](trace-format.md#kinds-of-warning) that says
-   * why.
+   * For a node that cannot start, join or serve, and for rejected connections, the
+   * [kind of warning](trace-format.md#kinds-of-warning) that says why.
    */
   readonly warning?: ServerWarningKind;
   /** The node at fault, or null if the evidence does not single one out. */

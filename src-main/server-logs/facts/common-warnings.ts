@@ -23,7 +23,10 @@ export function readFatalWarnings(line: LogLine): WarningFact[] {
 
 /** True for the few facts whose meaning does not depend on the program that wrote the line. */
 export function holdsForAnyProgram(fact: LogFact): boolean {
-  return fact.kind === 'complaint' && BOLT_DAMAGE.test(fact.error ?? '');
+  if (fact.kind !== 'complaint') return false;
+  return (
+    fact.about === 'rejected-certificate' || fact.about === 'gossip-key' || BOLT_DAMAGE.test(fact.error ?? '')
+  );
 }
 
 function classifyFatalError(error: string): ServerWarningKind | undefined {

@@ -8,6 +8,18 @@ export type ErrorClassifier = (error: string) => ServerWarningKind | undefined;
 /** Matches the errors that the network itself reports, rather than a timer. */
 export const NO_ROUTE = /no route to host|network is unreachable|host is (?:down|unreachable)/i;
 
+/** Matches the errors of Go and OpenSSL about a certificate that is missing or not accepted. */
+export const CERTIFICATE_ERROR =
+  /\bx509: |bad certificate|\btls: .{0,100}certificate|certificate verify failed/;
+const EXPIRY =
+  /certificate has expired or is not yet valid: current time \S+ is after (\d{4}-[\d-]+T[\d:]+(?:Z|[+-]\d\d:\d\d))/;
+
+/** Returns when a certificate expired, if the error says so. Older versions of Go give no time. */
+export function findExpiry(error: string): Pick<WarningFact, 'expiredAtMs'> {
+  const expiredAtMs = Date.parse(EXPIRY.exec(error)?.[1] ?? '');
+  return Number.isNaN(expiredAtMs) ? {} : { expiredAtMs };
+}
+
 /**
  * Classifies a failed connection to a peer. `EOF` and `connection reset` concern only one connection, and
  * `context canceled` means that the writer itself is stopping, so they prove nothing.
@@ -23,8 +35,9 @@ export const classifyConnectionError = createClassifier([
   ],
   [NO_ROUTE, 'peer-timeout'],
   // Other TLS errors prove no mistake. A sealed Vault, for example, answers with `tls: internal error`.
+  [CERTIFICATE_ERROR, 'certificate'],
   [
-    /\bx509: |bad certificate|\btls: .*(?:certificate|does not match|handshake failure|protocol version|does not look like|oversized record)|HTTP response to HTTPS client/,
+    /\btls: .*(?:does not match|handshake failure|protocol version|does not look like|oversized record)|HTTP response to HTTPS client/,
     'certificate',
   ],
   // etcd rejects a name that `--peer-cert-allowed-cn` or `--peer-cert-allowed-hostname` does not list.
@@ -32,6 +45,10 @@ export const classifyConnectionError = createClassifier([
   [/cluster ID (?:mismatch|\S+ doesn't match)/i, 'cluster-mismatch'],
   [/was permanently removed from the cluster/, 'membership'],
 ]);
+
+/** Keeps only the TLS errors. Port scans and health checks also fail a handshake, with `EOF` or a timeout. */
+export const classifyTlsError: ErrorClassifier = (error) =>
+  classifyConnectionError(error) === 'certificate' ? 'certificate' : undefined;
 
 /** Classifies a failed write to the disk. */
 export const classifyWriteError = createClassifier([

@@ -1,5 +1,5 @@
 /** The warnings of etcd, in its structured format and in the text format of version 3.4 and earlier. */
-import { classifyConnectionError, classifyWriteError, type ErrorClassifier } from './error-texts.ts';
+import { classifyConnectionError, classifyTlsError, classifyWriteError } from './error-texts.ts';
 import { getStringField, normalizeEtcdId } from './go-values.ts';
 import { K3S_FORMS } from './k3s-warnings.ts';
 import { createWarningReader, type WarningForm } from './warning-table.ts';
@@ -8,9 +8,6 @@ import type { LogFields } from '../lines/log-line.ts';
 const isSpaceAlarm = (fields: LogFields): boolean => getStringField(fields, 'alarm').includes('NOSPACE');
 const isCorruptionAlarm = (fields: LogFields): boolean => getStringField(fields, 'alarm').includes('CORRUPT');
 const hasAgreeingQuorum = (fields: LogFields): boolean => String(fields['quorum-exist']) === 'true';
-/** Port scans and health checks also fail the handshake, with `EOF` or a timeout. */
-const classifyHandshakeError: ErrorClassifier = (error) =>
-  classifyConnectionError(error) === 'certificate' ? 'certificate' : undefined;
 
 /** The warnings of etcd's Raft library, which other programs embed too. */
 const LIBRARY: readonly WarningForm[] = [
@@ -83,7 +80,7 @@ const STRUCTURED: readonly WarningForm[] = [
     about: 'cluster-mismatch',
     peer: 'remote-peer-id',
   },
-  { message: /^rejected connection on peer endpoint/, about: classifyHandshakeError },
+  { message: /^rejected connection on peer endpoint/, about: classifyTlsError },
   {
     message: /^(?<error>rejected Raft message from removed member)$/,
     about: 'membership',
@@ -271,6 +268,8 @@ const JOINING: readonly WarningForm[] = [
     when: (fields) => 'local-member-id' in fields,
     about: 'version-mismatch',
   },
+  // A member that joins asks its peers for the member list.
+  { message: /^(?:failed to|could not) get cluster response(?: from \S+(?=: ))?/, about: classifyTlsError },
   // Before 3.5, the message does not say whether a client or a peer was rejected. Only a peer's names are checked.
   {
     message:

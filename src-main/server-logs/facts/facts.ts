@@ -190,6 +190,11 @@ export interface WarningFact {
   readonly isReceiver?: true;
   /** For `snapshot-failed`: the receiver could not store or restore the snapshot, or did not know a type in it. */
   readonly restore?: 'failed' | 'unknown-type';
+  /** For a TLS error: when the certificate expired, in milliseconds since 1970. */
+  readonly expiredAtMs?: number;
+  /** For `gossip-key`: the host at the other end, and the end that has no key. */
+  readonly remote?: string;
+  readonly keyless?: 'self' | 'remote';
   /** The error, as the server worded it. */
   readonly error?: string;
   /** Set if the same line reports the end of the process or of a leadership. */

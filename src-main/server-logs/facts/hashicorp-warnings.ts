@@ -6,6 +6,7 @@ import {
   classifyConnectionError,
   classifyDataError,
   classifyExitError,
+  classifyTlsError,
   classifyWriteError,
 } from './error-texts.ts';
 import { parseGoDuration, getStringField } from './go-values.ts';
@@ -103,6 +104,8 @@ const AGENTS: readonly WarningForm[] = [
       /^(?<error>a TLS certificate with a CommonName of \S+ is required|AuthorizeServerConn failed certificate validation(?: for certificate with a \S+ of [^\s:]+)?|unauthorized raft connection)/,
     about: 'certificate',
   },
+  // A Vault node that joins calls the API of another node.
+  { message: /^(?:failed to get raft challenge|join attempt failed)/, about: classifyTlsError },
   // A new server has no stored keys until it is initialized.
   { message: /^failed to unseal core(?!: stored unseal keys are supported)/, about: 'sealed' },
   { message: /(?<error>No cluster leader)/, about: 'no-leader', isCommon: true },

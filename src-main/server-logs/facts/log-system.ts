@@ -20,6 +20,7 @@ import { parseHashicorpFacts } from './hashicorp-facts.ts';
 import { parseInfluxFacts } from './influxdb-facts.ts';
 import type { LogLine } from '../lines/log-line.ts';
 import { parseRaftRsFacts } from './raft-rs-facts.ts';
+import { readRejectionWarning } from './rejection-warnings.ts';
 import { parseShutdownFacts } from './shutdown-facts.ts';
 import { isStartError } from './start-errors.ts';
 import { parseTikvFacts } from './tikv-facts.ts';
@@ -127,6 +128,8 @@ export function recognizeLine(line: LogLine, likely?: LogSourceSystem): Recogniz
     for (const system of KNOWN_BY_MESSAGE) if (system !== first) found ??= recognizeAs(system, line);
   if (line.isFatal || isStartError(line) || found?.facts.some(isFatalWarning))
     return addWarnings(line, found, readFatalWarnings(line));
+  const rejection = found?.facts.length ? undefined : readRejectionWarning(line);
+  if (rejection !== undefined) return addWarnings(line, found, [rejection]);
   if (found !== undefined) return found;
   const failedWrite = readWriteWarning(line);
   if (failedWrite !== undefined) return addWarnings(line, undefined, [failedWrite]);

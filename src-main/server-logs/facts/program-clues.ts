@@ -29,8 +29,19 @@ const PRODUCT_COMPONENTS: Clues<string> = [
 ];
 
 /** Matches the tags of the supported programs. Their clients and tools may have the same ones. */
-const SERVER_TAG =
-  /\b(?:etcd|k3s|rke2|k0s|consul|nomad|vault|tikv|pd-server|cockroach|orderer|dgraph|dockerd|influxd|rqlited)\S*$/;
+const SERVER_NAME =
+  /\b(?:etcd|k3s|rke2|k0s|consul|nomad|vault|tikv|pd-server|cockroach|orderer|dgraph|dockerd|influxd|rqlited)/;
+const SERVER_TAG = new RegExp(String.raw`${SERVER_NAME.source}\S*$`);
+/** Matches what Talos, systemd, the kubelet, Docker, supervisord and k0s log when a process ends. */
+const SUPERVISED_EXIT =
+  /\bexit(?:ed with)? (?:code|status)\b|\bexitCode=|\bprocess exited\b|\bFailed with result\b|\bScheduled restart\b|\bCrashLoopBackOff\b|\bgoing to restart\b/i;
+const LINE_LENGTH_MAX = 2_000;
+
+/** True if a supervisor reports in this line that a supported server ended. */
+export function reportsServerExit(text: string): boolean {
+  const head = text.slice(0, LINE_LENGTH_MAX);
+  return SUPERVISED_EXIT.test(head) && SERVER_NAME.test(head);
+}
 
 export function hasServerTag(origin: string): boolean {
   return SERVER_TAG.test(origin);

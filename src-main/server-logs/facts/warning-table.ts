@@ -2,7 +2,7 @@
 import { shortenMiddle } from '../../text/words.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import type { LogFields, LogLine } from '../lines/log-line.ts';
-import { classifyRestoreError, NO_ROUTE, type ErrorClassifier } from './error-texts.ts';
+import { classifyRestoreError, findExpiry, NO_ROUTE, type ErrorClassifier } from './error-texts.ts';
 import type { MemberRef, WarningFact } from './facts.ts';
 import { getStringField, parseGoDuration, toMemberNameRef } from './go-values.ts';
 import { createPatternFilter } from './pattern-filter.ts';
@@ -107,6 +107,7 @@ function toFact(
     ...(about === 'peer-timeout' && NO_ROUTE.test(error) && { noRoute: true }),
     ...(form.isReceiver && { isReceiver: true }),
     ...(restore && { restore }),
+    ...(about === 'certificate' && findExpiry(input)),
     ...(error !== '' && { error: shortenError(error) }),
   };
 }

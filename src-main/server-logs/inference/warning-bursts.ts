@@ -20,6 +20,9 @@ const PERSISTENT: ReadonlySet<ServerWarningKind> = new Set<ServerWarningKind>([
   'full-buffer',
   'cluster-mismatch',
   'certificate',
+  'rejected-certificate',
+  'gossip-key',
+  'loopback-peer',
   'membership',
   'clock',
   'quota',
@@ -54,7 +57,10 @@ interface Burst {
   readonly about: ServerWarningKind;
   readonly peer: NodeId | undefined;
   /** Warnings share a burst only if these are the same. */
-  readonly details: Pick<WarningFact, 'noRoute' | 'isReceiver' | 'restore'>;
+  readonly details: Pick<
+    WarningFact,
+    'noRoute' | 'isReceiver' | 'restore' | 'expiredAtMs' | 'remote' | 'keyless'
+  >;
   readonly error: string | undefined;
   /** The number of bursts before this one in its series. */
   readonly position: number;
@@ -84,12 +90,12 @@ export class WarningBursts {
   }
 
   add(node: NodeId, warning: WarningFact, atUs: number, line: SourceLine): void {
-    const { about, tookMs, noRoute, isReceiver, restore, error } = warning;
+    const { about, tookMs, noRoute, isReceiver, restore, expiredAtMs, remote, keyless, error } = warning;
     const peer = this.#findMember(warning.peer);
     // A failure to reach a machine outside the cluster says nothing about the cluster.
-    const isAboutLink = about.startsWith('peer-') || about === 'snapshot-failed';
+    const isAboutLink = about.startsWith('peer-') || about === 'loopback-peer' || about === 'snapshot-failed';
     if (isAboutLink && (peer ?? node) === node && warning.mayBeOutsider) return;
-    const key = `${node} ${about} ${peer} ${noRoute} ${isReceiver} ${restore}`;
+    const key = `${node} ${about} ${peer} ${noRoute} ${isReceiver} ${restore} ${expiredAtMs} ${remote} ${keyless}`;
     const open = this.#open.get(key);
     if (open !== undefined && about === 'slow-disk' && !continuesSyncs(open, atUs, tookMs ?? 0)) {
       this.#open.delete(key);
@@ -104,6 +110,9 @@ export class WarningBursts {
         ...(noRoute && { noRoute }),
         ...(isReceiver && { isReceiver }),
         ...(restore && { restore }),
+        ...(expiredAtMs !== undefined && { expiredAtMs }),
+        ...(remote && { remote }),
+        ...(keyless && { keyless }),
       },
       error,
       position: findPosition(this.#previous.get(key), atUs),

@@ -4,6 +4,7 @@ import type { ServerLog } from '../reading/server-log.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 import type { ServerWithLogs } from '../servers/servers.ts';
 import { findEmptyRestarts } from './empty-restarts.ts';
+import { findLoopbackPeers, markLoopbackRefusals } from './loopback-peers.ts';
 import {
   applyRevisions,
   endsForeign,
@@ -37,6 +38,7 @@ export function reviseLifecycles(
   ];
   const byMilestone = Map.groupBy(revisions, ({ at }) => at);
   const revised = new Map<ServerLog, ServerLog>();
+  const loopbackRefs = findLoopbackPeers(servers, members);
   for (const { logs } of servers) {
     let isForeign = false;
     for (const log of logs) {
@@ -52,6 +54,10 @@ export function reviseLifecycles(
       if (initialized !== undefined) {
         const current = revised.get(log) ?? log;
         revised.set(log, { ...log, lines: () => ignoreInitialization(current.lines(), initialized) });
+      }
+      if (loopbackRefs.size > 0) {
+        const current = revised.get(log) ?? log;
+        revised.set(log, { ...log, lines: () => markLoopbackRefusals(current.lines(), loopbackRefs) });
       }
       isForeign = endsForeign(own, isForeign);
     }

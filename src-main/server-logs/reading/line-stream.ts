@@ -12,7 +12,7 @@ import {
   type LoggingProgram,
 } from '../facts/line-writer.ts';
 import type { RecognizedLine } from '../facts/log-system.ts';
-import { guessProduct } from '../facts/program-clues.ts';
+import { guessProduct, reportsServerExit } from '../facts/program-clues.ts';
 import type { LineTime } from '../lines/log-line.ts';
 import type { WrapperTimestamp } from '../lines/timestamps.ts';
 import { hasServerFormat, isLogLine } from './detect-logs.ts';
@@ -67,6 +67,8 @@ export class LineStream implements ProcessClues {
   isLog = false;
   /** True if at least one line has facts, or is in the format of a supported server. */
   isUnderstood = false;
+  /** True if a supervisor reports in these lines that a supported server ended. */
+  isFromSupervisor = false;
   readonly distributionClues = new Set<DistributionClue>();
   readonly #store: LineStore;
   readonly #origin: string;
@@ -151,6 +153,8 @@ export class LineStream implements ProcessClues {
     if (unwrapped.syntax === 'bare') this.addFrame(unwrapped.line.message);
     this.isLog ||= isLogLine(unwrapped, text);
     this.isUnderstood ||= (known?.facts.length ?? 0) > 0 || hasServerFormat(unwrapped);
+    if (this.program === undefined && this.writer === undefined)
+      this.isFromSupervisor ||= reportsServerExit(text);
     const clue = findDistributionClue(unwrapped.line, text, known);
     if (clue !== undefined) this.distributionClues.add(clue);
     if (!this.samples.has(layout))

@@ -36,7 +36,7 @@ export function readLogRecords(file: string, progress?: (bytesRead: number) => v
 }
 
 function* splitRecords(file: string, progress?: (bytesRead: number) => void): Generator<LogRecord> {
-  const options = { lineBytesMax: LINE_BYTES_MAX, toleratesDamage: true };
+  const options = { lineBytesMax: LINE_BYTES_MAX, toleratesDamage: true, replacesNoBreakSpaces: true };
   const head: string[] = [];
   let length = 0;
   for (const { text } of readLines(file, { ...options, keepsSpaces: true })) {

@@ -18,6 +18,8 @@ export interface LogPeers {
   /** The peers that are named in lines about connections, and in warnings. */
   readonly peers: ReadonlySet<MemberRef>;
   readonly contacts: readonly PeerContact[];
+  /** The address in the last failed attempt to connect to each peer. */
+  readonly dialled: ReadonlyMap<MemberRef, string>;
   /** The first of them. */
   readonly failedTransfers: readonly FailedTransfer[];
   /** True if the server logged a whole round of vote requests, and so named every voter. */
@@ -35,12 +37,19 @@ const FAILED_TRANSFERS_MAX = 200;
 const REPEATED_WITHIN_US = 1_000_000;
 /** A follower gives up on a dead leader within two election timeouts. The rest is a margin. */
 const FOLLOWED_TIMEOUTS_MAX = 4;
-const REFUSED = /connection refused|actively refused/i;
+export const REFUSED = /connection refused|actively refused/i;
+const DIALLED = /\bdial tcp[46]? (?:\S{1,60}->)?([^\s>]{1,260}:\d+): /;
+
+/** Returns the address to which a connection failed, after any name was resolved. */
+export function findDialledAddress({ error = '' }: WarningFact): string | undefined {
+  return DIALLED.exec(error)?.[1];
+}
 
 export class PeerSurvey {
   readonly found = {
     peers: new Set<MemberRef>(),
     contacts: [] as PeerContact[],
+    dialled: new Map<MemberRef, string>(),
     failedTransfers: [] as FailedTransfer[],
     hasAskedAll: false,
     quorum: 0,
@@ -66,6 +75,7 @@ export class PeerSurvey {
         if (fact.about === 'snapshot-failed') this.#noteFailedTransfer(fact, atUs);
         if (fact.peer === undefined || fact.mayBeOutsider === true) break;
         this.#notePeer(fact.peer);
+        this.#noteDial(fact.peer, findDialledAddress(fact));
         if (fact.about === 'peer-refused') this.#noteRefusal(fact.peer, atUs);
         break;
       case 'transfer':
@@ -132,6 +142,10 @@ export class PeerSurvey {
 
   #notePeer(peer: MemberRef): void {
     if (peer !== '' && this.found.peers.size < PEERS_MAX) this.found.peers.add(peer);
+  }
+
+  #noteDial(peer: MemberRef, address: string | undefined): void {
+    if (address !== undefined && this.found.peers.has(peer)) this.found.dialled.set(peer, address);
   }
 
   #noteContact(peer: MemberRef, outcome: PeerContact['outcome'], atUs: number): void {

@@ -119,8 +119,9 @@ function findProblemLevel(
   const level = line?.level ?? findLevel(text) ?? (line && findLevel(line.message));
   if (level !== undefined && level !== 'info') return level;
   if (line === undefined) return FAILURE.test(text.slice(0, SOURCE_TEXT_LENGTH_MAX)) ? 'info' : undefined;
-  // The lab has already read an INFO line that has facts.
-  if (level === 'info' && listMeanings(facts).length > 0) return undefined;
+  // The lab has already read an INFO line that has facts. A rejected certificate may be part of no incident, though.
+  if (level === 'info' && listMeanings(facts).some((meaning) => meaning !== 'rejected-certificate'))
+    return undefined;
   const isFailure =
     FAILURE.test(line.message) ||
     getErrorField(line.fields) !== '' ||

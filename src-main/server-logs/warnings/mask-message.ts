@@ -8,8 +8,11 @@ const MASKS: readonly (readonly [name: string, pattern: RegExp])[] = [
     /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b0x[\da-f]+\b|\b(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,}\b/,
   ],
   ['duration', /\b(?:\d+(?:\.\d+)?(?:[nµum]?s|[mh]))+\b/],
-  // Digits are part of these names.
-  ['n', /(?<!\d|\b(?:x|v(?=\d\b(?!\.))|ipv|tcp|udp|sha|utf-?|base|crc|http|rke|k(?=\ds\b)))\d+(?:\.\d+)*/],
+  // Digits are part of these names, and an exit code says why a process ended.
+  [
+    'n',
+    /(?<!\d|(?:exit(?:ed with)? (?:code|status):? |exitCode=|, status=)|\b(?:x|v(?=\d\b(?!\.))|ipv|tcp|udp|sha|utf-?|base|crc|http|rke|k(?=\ds\b)))\d+(?:\.\d+)*/,
+  ],
 ];
 const VARIABLE = new RegExp(MASKS.map(([, { source }]) => `(${source})`).join('|'), 'gi');
 

@@ -124,6 +124,12 @@ export type ServerWarningKind =
   | 'cluster-mismatch'
   /** TLS failed between two nodes. */
   | 'certificate'
+  /** A connection failed because of a certificate. The other end may be a client. */
+  | 'rejected-certificate'
+  /** Gossip with `remote` failed, because one end has no key or another one. The other end may be a client agent. */
+  | 'gossip-key'
+  /** The node dialled `peer` at a loopback address in vain, although other nodes have addresses on a network. */
+  | 'loopback-peer'
   /** The nodes disagree about who belongs to the cluster, or the node is not a voter. */
   | 'membership'
   /** A snapshot could not be sent to `peer`, or be installed on the node itself. */
@@ -449,6 +455,12 @@ type NodeEvent =
       readonly isReceiver?: boolean;
       /** For `snapshot-failed`: the receiver could not store or restore the snapshot, or did not know a type in it. */
       readonly restore?: 'failed' | 'unknown-type';
+      /** For a TLS error: when the certificate expired, in milliseconds since 1970, if the line says so. */
+      readonly expiredAtMs?: number;
+      /** For `gossip-key`: the host at the other end. */
+      readonly remote?: string;
+      /** For `gossip-key`: the end that has no key, if the line says so. */
+      readonly keyless?: 'self' | 'remote';
       /** Set if a line of the burst also reports the end of the process or of a leadership. */
       readonly ends?: 'process' | 'leadership';
       /** The error of the first warning, as the node worded it. */

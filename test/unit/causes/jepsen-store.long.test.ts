@@ -1,6 +1,18 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
-import { campaign, diagnoseStore, elect, formatGrudge, isolate, NODES, SETUP, writeStore, type Fault, type JepsenTest, type Line } from './jepsen-store.ts';
+import {
+  campaign,
+  diagnoseStore,
+  elect,
+  formatGrudge,
+  isolate,
+  NODES,
+  SETUP,
+  writeStore,
+  type Fault,
+  type JepsenTest,
+  type Line,
+} from './jepsen-store.ts';
 import { listCauses } from './list-causes.ts';
 
 const folder = new ExchangeFolder();
@@ -52,7 +64,10 @@ describe('the time zones of a store', () => {
   it.each<[string, Partial<JepsenTest>]>([
     ['are off by no time zone', { serverZones: [-307, -307, -307] }],
     ['are from another day', { serverZones: [2_880, 2_880, 2_880] }],
-    ['fit several zones', { lines: FAILOVER.slice(SETUP.length), seconds: 3_600, serverZones: [300, 300, 300] }],
+    [
+      'fit several zones',
+      { lines: FAILOVER.slice(SETUP.length), seconds: 3_600, serverZones: [300, 300, 300] },
+    ],
   ])('give a fault no time if the logs %s', async (_name, test) => {
     const summary = await diagnose({ ...PARTITION, ...test });
     expect(summary.incidents.find(({ faults }) => faults.length > 0)).toMatchObject({
@@ -66,6 +81,17 @@ describe('the time zones of a store', () => {
     expect(summary.headline).not.toContain('because');
     expect([summary.outcome, ...summary.caveats].join()).toContain('not aligned with the logs');
   });
+});
+
+it.each<[string, (text: string) => string | Buffer]>([
+  ['a byte order mark and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
+  ['UTF-16', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['spaces for tabs, and trailing blanks', (text) => text.replaceAll('\t', '    ').replaceAll('\n', ' \n')],
+  ['no-break spaces', (text) => text.replaceAll(' ', '\u00A0')],
+])('a store that was saved with %s has the same incident', async (_name, save) => {
+  const files = Object.entries(writeStore({ ...PARTITION, serverZones: [345, 345, -210] }));
+  const saved = Object.fromEntries(files.map(([path, text]) => [path, save(text)]));
+  expect(listIncidents(await diagnoseStore(folder, saved))).toEqual(CAUSED);
 });
 
 describe('a fault of the nemesis', () => {

@@ -27,7 +27,8 @@ export const ORIGIN_MS = Date.UTC(2026, 11, 31, 23, 59, 50);
 const IDS: Readonly<Record<Node, string>> = { elm: 'e1', fir: 'f2', oak: 'a3' };
 
 export function elect(second: number, winner: Node, term: number, voters: readonly Node[]): Line[] {
-  const follow = (node: Node): string => `raft: raft.node: ${IDS[node]} elected leader ${IDS[winner]} at term ${term}`;
+  const follow = (node: Node): string =>
+    `raft: raft.node: ${IDS[node]} elected leader ${IDS[winner]} at term ${term}`;
   return [
     ...campaign(second, winner, term),
     [second + 0.01, winner, `raft: ${IDS[winner]} became leader at term ${term}`],
@@ -67,14 +68,20 @@ export function formatGrudge(isolated: Node, formatNode = (node: Node): string =
 export const isolate = (node: Node): string => `[:isolated ${formatGrudge(node)}]`;
 
 function formatLocalTime(second: number, zone: number): string {
-  return new Date(ORIGIN_MS + Math.round(second * 1e3) + zone * 60e3).toISOString().replace('T', ' ').slice(0, -1);
+  return new Date(ORIGIN_MS + Math.round(second * 1e3) + zone * 60e3)
+    .toISOString()
+    .replace('T', ' ')
+    .slice(0, -1);
 }
 
 /** Returns the text of each file, by its path. */
 export function writeStore(test: JepsenTest): Record<string, string> {
   const { lines, faults, seconds = 40, controlZone = 0, serverZones = [] } = test;
   const ops = [
-    ...[0.5, seconds].flatMap((at) => [[at, '0 :invoke :write 1'] as const, [at + 0.1, '0 :ok :write 1'] as const]),
+    ...[0.5, seconds].flatMap((at) => [
+      [at, '0 :invoke :write 1'] as const,
+      [at + 0.1, '0 :ok :write 1'] as const,
+    ]),
     ...faults.flatMap(([from, to, result]) => [
       [from, ':nemesis :info :start nil'] as const,
       [from + 0.01, `:nemesis :info :start ${result}`] as const,
@@ -83,7 +90,10 @@ export function writeStore(test: JepsenTest): Record<string, string> {
     ]),
   ].sort(([a], [b]) => a - b);
   const toEdn = ([second, op]: (typeof ops)[number]): string =>
-    op.replace(/^(\S+) (\S+) (\S+) (.*)/, `{:process $1, :type $2, :f $3, :value $4, :time ${Math.round(second * 1e9)}}\n`);
+    op.replace(
+      /^(\S+) (\S+) (\S+) (.*)/,
+      `{:process $1, :type $2, :f $3, :value $4, :time ${Math.round(second * 1e9)}}\n`,
+    );
   const say = (second: number, message: string): string =>
     `${formatLocalTime(second, controlZone).replace('.', ',')}{GMT}\tINFO\t[jepsen test runner] jepsen.core: ${message}\n`;
   const writeLog = (node: Node, zone: number): string =>
@@ -96,11 +106,16 @@ export function writeStore(test: JepsenTest): Record<string, string> {
   return {
     [`${folder}/history.edn`]: ops.map(toEdn).join(''),
     [`${folder}/jepsen.log`]: say(-20, 'Running test') + say(0, 'Relative time begins now'),
-    ...Object.fromEntries(NODES.map((node, at) => [`${folder}/${node}/etcd.log`, writeLog(node, serverZones[at] ?? 0)])),
+    ...Object.fromEntries(
+      NODES.map((node, at) => [`${folder}/${node}/etcd.log`, writeLog(node, serverZones[at] ?? 0)]),
+    ),
   };
 }
 
-export async function diagnoseStore(folder: ExchangeFolder, files: Readonly<Record<string, string | Buffer>>) {
+export async function diagnoseStore(
+  folder: ExchangeFolder,
+  files: Readonly<Record<string, string | Buffer>>,
+) {
   const root = folder.file('store');
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });

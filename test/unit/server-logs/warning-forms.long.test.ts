@@ -35,6 +35,66 @@ function read(line: string) {
 
 const TO_B2 = { 'remote-peer-id': 'b2' };
 const FORMS: Record<string, readonly Row[]> = {
+  'certificates and gossip keys': [
+    [
+      text(
+        'rejected connection from "10.0.0.2:4101" (error "tls: client didn\'t provide a certificate", ServerName "")',
+      ),
+      'rejected-certificate',
+    ],
+    [
+      hclog(
+        'failed to read byte: conn=from=10.0.0.2:4101 error="remote error: tls: bad certificate"',
+        'agent.server.rpc',
+      ),
+      'rejected-certificate',
+    ],
+    [
+      hclog('failed to read first RPC byte: error="remote error: tls: expired certificate"', 'nomad.rpc'),
+      'rejected-certificate',
+    ],
+    [
+      hclogJson('failed TLS handshake', { error: 'tls: failed to verify certificate: x509: bad name' }),
+      'rejected-certificate',
+    ],
+    [
+      old('failed to read byte: x509: certificate has expired from=10.0.0.2:4101', 'consul.rpc'),
+      'rejected-certificate',
+    ],
+    [
+      hclog('TLS handshake error from 10.0.0.2:4101: remote error: tls: unknown certificate', 'http'),
+      'rejected-certificate',
+    ],
+    [hclog('TLS handshake error from 10.0.0.2:4101: EOF', 'http'), ''],
+    [
+      hclog('failed to get raft challenge: error="x509: certificate signed by unknown authority"', 'core'),
+      'certificate',
+    ],
+    [hclog('failed to renew token: error="Put https://vault: x509: bad name"', 'nomad.vault'), ''],
+    [
+      crdb('http: TLS handshake error from 10.0.0.2:4101: remote error: tls: bad certificate'),
+      'rejected-certificate',
+    ],
+    [
+      tikv('Handshake failed with fatal error SSL_ERROR_SSL: certificate verify failed.'),
+      'rejected-certificate',
+    ],
+    [fabric('TLS handshake failed with error remote error: tls: bad certificate'), 'rejected-certificate'],
+    [glog('transport: authentication handshake failed: x509: bad name'), 'rejected-certificate'],
+    [
+      old(
+        'Decrypt packet failed: No installed keys could decrypt the message from=10.0.0.2:8301',
+        'memberlist',
+      ),
+      'gossip-key',
+    ],
+    [
+      hclogJson(
+        'memberlist: failed to receive: no installed keys could decrypt the message from=[fd00::2]:4101',
+      ),
+      'gossip-key',
+    ],
+  ],
   'members that cannot start or join': [
     [zap('apply request took too long', { took: '2s', error: 'context canceled' }), 'slow-apply 2000'],
     [zap('serving /health false due to an alarm', { alarm: 'memberID:178 alarm:NOSPACE ' }), 'quota b2?'],
@@ -64,7 +124,7 @@ const FORMS: Record<string, readonly Row[]> = {
       zap('rejected connection', { error: 'tls: "10.0.0.2" does not match any of DNSNames ["b"]' }),
       'certificate',
     ],
-    [zap('rejected connection', { error: 'remote error: tls: bad certificate' }), ''],
+    [zap('rejected connection', { error: 'remote error: tls: bad certificate' }), 'rejected-certificate'],
     [text('removed member b2 from cluster c9', 'I'), 'peer-removed b2?'],
     [text('read wal error (walpb: crc mismatch)', 'C'), 'damaged-data, fatal'],
     [text('open wal error: permission denied', 'C'), 'fatal'],
@@ -123,8 +183,15 @@ const FORMS: Record<string, readonly Row[]> = {
       'certificate',
     ],
     [zap('rejected connection on peer endpoint', { error: 'read tcp: i/o timeout' }), ''],
-    [zap('rejected connection on client endpoint', { error: 'remote error: tls: bad certificate' }), ''],
-    [zap('rejected connection', { error: 'remote error: tls: bad certificate' }), ''],
+    [
+      zap('rejected connection on client endpoint', { error: 'remote error: tls: bad certificate' }),
+      'rejected-certificate',
+    ],
+    [zap('rejected connection on client endpoint', { error: 'EOF' }), ''],
+    [
+      zap('failed to get cluster response', { error: 'Get "https://b/members": x509: bad name' }),
+      'certificate',
+    ],
     [zap('rejected Raft message from removed member', { 'removed-member-id': 'b2' }), 'membership b2?'],
     [
       zap('server error', { error: 'the member has been permanently removed from the cluster' }),

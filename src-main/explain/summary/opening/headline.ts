@@ -17,14 +17,15 @@ import {
 } from '../../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../../trace/model/queries/queries.ts';
 import { MEMBER_FAILURES } from '../../causes/member-failures.ts';
+import { isRejection } from '../../causes/rejection-causes.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
 import { formatLongestWait } from '../../wording/client-wait.ts';
 import { describeInjection } from '../../wording/fault-phrases.ts';
-import { formatList, pluralize } from '../../wording/format.ts';
+import { capitalize, formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
 import { isOutage } from '../describe-claims.ts';
-import { formatFailure, selectOpenFailures } from '../failed-members.ts';
+import { formatFailure, isFailureCause, selectOpenFailures } from '../failed-members.ts';
 import type { IncidentRows } from '../find-incidents.ts';
 import { formatGivenLogsResult } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
@@ -237,6 +238,10 @@ function formatTrouble(incident: Incident, result: RunResult): string {
       : `${cause.node ?? 'A node'} ${MEMBER_FAILURES.get(cause.warning ?? 'diverged-data')?.predicate}, and may hold the only copy of the data`;
   if (cause?.warning === 'corruption-alarm')
     return `${formatSubject(result.info)} refused writes${formatBecause([incident], result)}`;
+  if (isRejection(incident)) {
+    const what = cause?.warning === 'gossip-key' ? 'gossip was rejected' : 'connections were rejected';
+    return `${product === undefined ? capitalize(what) : `${product} ${what}`}${formatBecause([incident], result)}`;
+  }
   const failure = cause && incident.faults.length === 0 && formatFailure(cause, { isHedged: true });
   if (failure)
     return product === undefined ? failure : `${product}${cause.node === null ? ':' : ' node'} ${failure}`;
@@ -255,7 +260,9 @@ function isCauseInTitle({ kind, causes: [cause], faults, claims }: Incident): bo
     selectClaims(claims, 'node-down')[0]?.how === 'removal' ||
     (cause?.kind === 'restart' && faults.length > 0) ||
     (kind === 'fault' && Boolean(cause?.injected.length)) ||
-    (cause?.kind === 'misconfiguration' && claims[0]?.type === 'warnings')
+    (cause?.kind === 'misconfiguration' &&
+      cause.warning !== 'loopback-peer' &&
+      claims[0]?.type === 'warnings')
   );
 }
 
@@ -335,8 +342,9 @@ export function selectMainIncidents(incidents: readonly Incident[], info: TraceI
     isOver ? failures : [],
     isAlarmWorse ? alarms : outages,
     ...(['crash-loop', 'cannot-catch-up', 'slow-syncs'] as const).map(ofKind),
-    faults.filter(({ causes }) => causes[0]?.warning !== undefined),
+    faults.filter(({ causes }) => isFailureCause(causes[0])),
     faults.filter((incident) => incident.faults.length > 0),
+    faults.filter((incident) => !isRejection(incident)),
     faults,
   ];
   return groups.find(({ length }) => length > 0) ?? [];

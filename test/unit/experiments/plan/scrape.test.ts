@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keepPlanScrapeLines } from '../../../../src-main/experiments/model/scrape-lines.ts';
+import { keepPlanScrapeLines } from '../../../../src-main/formats/model/scrape-lines.ts';
 import { resolveNetwork } from '../../../../src-main/experiments/plan/network.ts';
 import { readFsyncHistogram, readPeerRoundTrips } from '../../../../src-main/experiments/plan/scrape.ts';
 import fc from '../../../support/fast-check.ts';

@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
+import { diagnose } from '../../../servers/causes/diagnose.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
 import { readLogTexts } from './read-text.ts';
 
@@ -40,7 +41,7 @@ describe('a log without a known message', () => {
     `{"level":"info","time":"${TIME}","msg":"sold"}`,
     // Two logs for ShiViz.
     '2026/05/01 10:00:03 sends a request\nclient {"client":1}',
-    '[2026-05-01 10:00:03,250 shop.Till] WARN no reply\ntill {"till":2, "store":1}',
+    '[2026-05-01 10:00:03,250 shop.Till] WARN no reply from etcd\ntill {"till":2, "store":1}',
   ])('is refused if no line is understood: %j', async (text) => {
     for (const format of ['auto', 'server-logs'] as const)
       await expect(folder.imported(folder.write('log', text), format)).rejects.toThrow(
@@ -56,6 +57,31 @@ describe('a log without a known message', () => {
       );
     },
   );
+});
+
+describe('the log of a supervisor', () => {
+  it.each([
+    [
+      `elm: user: warning: [${TIME}]: [talos] service[etcd](Waiting): going to restart forever: exit code 2`,
+      'exit code 2',
+    ],
+    [
+      'May  1 10:00:03 elm systemd[1]: vault.service: Main process exited, code=exited, status=3/FAILURE',
+      'status=3/',
+    ],
+    [
+      'May  1 10:00:03 elm systemd[1]: nomad.service: Main process exited, code=dumped, status=6/ABRT',
+      'status=6/',
+    ],
+    ['2026-05-01 10:00:03,250 WARN exited: consul (exit status 137; not expected)', 'exit status 137'],
+    [`${TIME} etcd-1 exited with code 2`, 'code 2'],
+  ])('is shown with its exit code if it names a server: %j', async (text, code) => {
+    const diagnosis = await diagnose({ host: `${text}\n${text.replace(':03', ':09')}` });
+    expect(diagnosis?.summary.otherWarnings).toMatchObject([
+      { count: 2, message: expect.stringContaining(code) },
+    ]);
+    expect(await diagnose({ host: text.replaceAll(/etcd|vault|nomad|consul/g, 'shop') })).toBeUndefined();
+  });
 });
 
 describe('a line next to those of a server', () => {
