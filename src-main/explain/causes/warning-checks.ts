@@ -32,6 +32,7 @@ const SIGNS: Partial<Record<ServerWarningKind, { kind: CauseKind; check?: Specif
   certificate: { kind: 'misconfiguration', check: 'certificate' },
   'rejected-certificate': { kind: 'misconfiguration', check: 'rejectedCertificate' },
   'gossip-key': { kind: 'misconfiguration', check: 'gossipKey' },
+  'loopback-peer': { kind: 'misconfiguration', check: 'loopback' },
   membership: { kind: 'misconfiguration' },
   'peer-removed': { kind: 'removed-member', check: 'removal' },
 };

@@ -18,7 +18,7 @@ const LEVEL_MARK =
 const HEAD_LENGTH = 200;
 /** Matches the words that report a problem in a line of any level. */
 export const FAILURE =
-  /(?<![\w./-])(?:error|warning|failed|fatal|unable to|cannot|could not)(?![\w/-]|\.\w)|\/FAILURE\b|\bstatus=\d+\/(?:KILL|SEGV|ABRT|BUS|ILL)\b|\bexit(?:ed with)? (?:code|status):? [1-9]|\bCrashLoopBackOff\b/i;
+  /(?<![\w./-])(?:error|warning|failed|fatal|unable to|cannot|could not)(?![\w/-]|\.\w)|\/FAILURE\b|\bexit(?:ed with)? (?:code|status):? [1-9]|\bCrashLoopBackOff\b/i;
 
 export function parseLevel(name: unknown): LogLevel | undefined {
   return LEVELS.get(name) ?? (typeof name === 'string' ? LEVELS.get(name.toLowerCase()) : undefined);

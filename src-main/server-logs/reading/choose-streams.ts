@@ -26,13 +26,10 @@ export function chooseStreams(files: readonly ScannedFile[]): ChosenStream[] {
   if (untimed !== undefined && untimed.stream.lines > UNTIMED_FACTOR * timedLines) return [untimed];
   if (timed.length > 0) return [...timed, ...files.flatMap((file) => assumeServer(file, timed))];
   if (files.some(({ unsupported }) => unsupported !== undefined)) return [];
-  // Of a host's log, only what a supervisor says about a server is of interest.
-  const logs = sortLongestFirst(
-    files.flatMap((file) =>
-      file.streams.filter(({ isFromSupervisor }) => isFromSupervisor || file.kills.length === 0),
-    ),
-  ).filter(({ isLog }) => isLog);
-  if (!logs.some(({ isUnderstood, isFromSupervisor }) => isUnderstood || isFromSupervisor)) return [];
+  const logs = sortLongestFirst(files.flatMap((file) => (file.kills.length > 0 ? [] : file.streams))).filter(
+    ({ isLog }) => isLog,
+  );
+  if (!logs.some(({ isUnderstood }) => isUnderstood)) return [];
   const dated = logs.filter(({ isUntimed }) => !isUntimed);
   return (dated.length > 0 ? dropUnnamed(dated, files) : logs.slice(0, 1))
     .slice(0, UNKNOWN_STREAMS_MAX)

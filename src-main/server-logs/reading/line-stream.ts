@@ -65,10 +65,8 @@ export class LineStream implements ProcessClues {
   lines = 0;
   /** True if a logger wrote at least one of the lines. */
   isLog = false;
-  /** True if at least one line has facts, or is in the format of a supported server. */
+  /** True if at least one line has facts, is in the format of a supported server, or reports the exit of one. */
   isUnderstood = false;
-  /** True if a supervisor reports in these lines that a supported server ended. */
-  isFromSupervisor = false;
   readonly distributionClues = new Set<DistributionClue>();
   readonly #store: LineStore;
   readonly #origin: string;
@@ -152,9 +150,8 @@ export class LineStream implements ProcessClues {
     this.lines++;
     if (unwrapped.syntax === 'bare') this.addFrame(unwrapped.line.message);
     this.isLog ||= isLogLine(unwrapped, text);
-    this.isUnderstood ||= (known?.facts.length ?? 0) > 0 || hasServerFormat(unwrapped);
-    if (this.program === undefined && this.writer === undefined)
-      this.isFromSupervisor ||= reportsServerExit(text);
+    this.isUnderstood ||=
+      (known?.facts.length ?? 0) > 0 || hasServerFormat(unwrapped) || reportsServerExit(text);
     const clue = findDistributionClue(unwrapped.line, text, known);
     if (clue !== undefined) this.distributionClues.add(clue);
     if (!this.samples.has(layout))

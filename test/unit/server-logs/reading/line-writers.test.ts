@@ -69,10 +69,6 @@ describe('the log of a supervisor', () => {
       'May  1 10:00:03 elm systemd[1]: vault.service: Main process exited, code=exited, status=3/FAILURE',
       'status=3/',
     ],
-    [
-      'May  1 10:00:03 elm systemd[1]: nomad.service: Main process exited, code=dumped, status=6/ABRT',
-      'status=6/',
-    ],
     ['2026-05-01 10:00:03,250 WARN exited: consul (exit status 137; not expected)', 'exit status 137'],
     [`${TIME} etcd-1 exited with code 2`, 'code 2'],
   ])('is shown with its exit code if it names a server: %j', async (text, code) => {
@@ -80,7 +76,7 @@ describe('the log of a supervisor', () => {
     expect(diagnosis?.summary.otherWarnings).toMatchObject([
       { count: 2, message: expect.stringContaining(code) },
     ]);
-    expect(await diagnose({ host: text.replaceAll(/etcd|vault|nomad|consul/g, 'shop') })).toBeUndefined();
+    expect(await diagnose({ host: text.replaceAll(/etcd|vault|consul/g, 'shop') })).toBeUndefined();
   });
 });
 
