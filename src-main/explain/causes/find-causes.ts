@@ -99,9 +99,7 @@ async function explain(
   run: DiagnosedRun,
 ): Promise<Explanation> {
   const recorded = await explainByFaults(ask, incident, run);
-  // Without a fault to name, the rules for logs know better how certain a cause is.
-  const isUseful = !hasServerClocks(run.info.coverage) || recorded.suspects.some(({ injected }) => injected);
-  const start = isUseful ? recorded.suspects.find(({ role }) => role !== 'prolonged') : undefined;
+  const start = findRecordedStart(recorded, run);
   if (start?.certainty === 'logged') return recorded;
   if (hasServerClocks(run.info.coverage)) {
     const [claim] = selectClaims(incident.claims, 'leader-lost');
@@ -110,9 +108,8 @@ async function explain(
     if (stop) return addMemberFailures(logs, incident, stop);
     const suspects = explainByLogs(logs, incident).map((one) => addLaterSyncs(logs, incident, one));
     const began = doubtIsolation(logs, incident, suspects);
-    // What the servers logged outranks a fault whose effect is only estimated, unless the two agree.
-    const isConfirmed = began[0]?.kind === start?.kind && began[0]?.node === start?.node;
-    if (start && (began[0]?.kind === 'unknown' || isConfirmed)) return recorded;
+    // What the servers logged outranks a fault whose effect is only estimated.
+    if (start && !contradicts(began[0], start)) return recorded;
     const found = await addMissingQuorum(ask, logs, incident, began);
     return addMemberFailures(logs, incident, await completeLostQuorum(ask, logs, incident, found));
   }
@@ -125,6 +122,17 @@ async function explain(
     ? { ...rounds, role: 'began' }
     : (sleep ?? (await explainRivalCandidate(ask, incident, run)) ?? explainWithoutFault(run));
   return { suspects: [began, ...prolonged.filter((one) => one !== rounds)], lostMajority: null };
+}
+
+/** Without a fault to name, the rules for server logs know better how certain a cause is. */
+function findRecordedStart({ suspects }: Explanation, { info }: DiagnosedRun): Suspect | undefined {
+  if (hasServerClocks(info.coverage) && suspects.every(({ injected }) => injected === undefined))
+    return undefined;
+  return suspects.find(({ role }) => role !== 'prolonged');
+}
+
+function contradicts(logged: Suspect | undefined, { kind, node }: Suspect): boolean {
+  return logged?.kind !== 'unknown' && (logged?.kind !== kind || logged.node !== node);
 }
 
 /** Returns the events behind an incident's claims. They are all that an unknown cause may have to show. */

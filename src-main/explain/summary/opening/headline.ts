@@ -135,7 +135,7 @@ function formatIncidents(result: RunResult): string {
   if (first.kind === 'fault' && info.givenLogs) return formatGivenLogsResult(result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
     return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
-  return formatTrouble(first, result);
+  return isRejection(first) ? formatRejection(first, result) : formatTrouble(first, result);
 }
 
 /** Several outages whose lengths are known exactly. */
@@ -229,6 +229,13 @@ function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunR
   return `${formatSubject(info)} refused writes${ns === Infinity || info.coverage.times === 'none' ? '' : ` for ${formatDuration(ns)}`}, because its database was full`;
 }
 
+function formatRejection(incident: Incident, result: RunResult): string {
+  const product = findName(result.info);
+  const what =
+    incident.causes[0]?.warning === 'gossip-key' ? 'gossip was rejected' : 'connections were rejected';
+  return `${product === undefined ? capitalize(what) : `${product} ${what}`}${formatBecause([incident], result)}`;
+}
+
 function formatTrouble(incident: Incident, result: RunResult): string {
   const product = findName(result.info);
   const [cause] = incident.causes;
@@ -238,10 +245,6 @@ function formatTrouble(incident: Incident, result: RunResult): string {
       : `${cause.node ?? 'A node'} ${MEMBER_FAILURES.get(cause.warning ?? 'diverged-data')?.predicate}, and may hold the only copy of the data`;
   if (cause?.warning === 'corruption-alarm')
     return `${formatSubject(result.info)} refused writes${formatBecause([incident], result)}`;
-  if (isRejection(incident)) {
-    const what = cause?.warning === 'gossip-key' ? 'gossip was rejected' : 'connections were rejected';
-    return `${product === undefined ? capitalize(what) : `${product} ${what}`}${formatBecause([incident], result)}`;
-  }
   const failure = cause && incident.faults.length === 0 && formatFailure(cause, { isHedged: true });
   if (failure)
     return product === undefined ? failure : `${product}${cause.node === null ? ':' : ' node'} ${failure}`;
@@ -260,9 +263,7 @@ function isCauseInTitle({ kind, causes: [cause], faults, claims }: Incident): bo
     selectClaims(claims, 'node-down')[0]?.how === 'removal' ||
     (cause?.kind === 'restart' && faults.length > 0) ||
     (kind === 'fault' && Boolean(cause?.injected.length)) ||
-    (cause?.kind === 'misconfiguration' &&
-      cause.warning !== 'loopback-peer' &&
-      claims[0]?.type === 'warnings')
+    (cause?.kind === 'misconfiguration' && claims[0]?.type === 'warnings')
   );
 }
 
