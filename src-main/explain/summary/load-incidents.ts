@@ -9,7 +9,7 @@ import type { TraceQueryFunction } from '../../trace/model/queries/query-functio
 import { listFailovers } from '../elections/failovers.ts';
 import { markTransfers } from '../elections/mark-transfers.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
-import { addRejections } from './add-rejections.ts';
+import { addRejections } from './regrouping/add-rejections.ts';
 import { addTroubles } from './add-troubles.ts';
 import { isOutage } from './describe-claims.ts';
 import { findIncidents, type RunRows, type IncidentRows } from './find-incidents.ts';
@@ -17,8 +17,8 @@ import { describeIncident } from './incident.ts';
 import { listRowOutages } from './leaderless-time.ts';
 import { loadTroubles } from './load-troubles.ts';
 import { loadRunRows } from './load-run-rows.ts';
-import { joinBlamedFaults } from './join-blamed-faults.ts';
-import { joinClusterStops } from './join-cluster-stops.ts';
+import { joinBlamedFaults } from './regrouping/join-blamed-faults.ts';
+import { joinClusterStops } from './regrouping/join-cluster-stops.ts';
 import { withholdRemedies } from './withhold-remedies.ts';
 
 export interface RunIncidents {

@@ -1,10 +1,10 @@
 /** Makes one incident of an outage in server logs and the faults of the nemesis that caused it. */
-import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
-import { loadEach } from '../../trace/model/queries/batch-queries.ts';
-import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
-import { findCauses, hasInjectedFaults } from '../causes/find-causes.ts';
-import { claimIncident } from './claims.ts';
-import type { IncidentRows, RunRows } from './find-incidents.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import { loadEach } from '../../../trace/model/queries/batch-queries.ts';
+import type { TraceQueryFunction } from '../../../trace/model/queries/query-function.ts';
+import { findCauses, hasInjectedFaults } from '../../causes/find-causes.ts';
+import { claimIncident } from '../claims.ts';
+import type { IncidentRows, RunRows } from '../find-incidents.ts';
 
 /** The limit on the outages whose causes are looked up for this purpose. */
 const OUTAGES_MAX = 200;

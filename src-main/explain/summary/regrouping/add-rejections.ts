@@ -1,7 +1,7 @@
 /** Decides to which incident the connections belong that were rejected because of a certificate or a gossip key. */
-import { selectClaims, type ClaimOf } from '../../formats/model/diagnosis.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
-import type { IncidentRows, RunRows } from './find-incidents.ts';
+import { selectClaims, type ClaimOf } from '../../../formats/model/diagnosis.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import type { IncidentRows, RunRows } from '../find-incidents.ts';
 
 type Warnings = ClaimOf<'warnings'>;
 

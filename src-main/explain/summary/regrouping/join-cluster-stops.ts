@@ -1,10 +1,10 @@
 /** Joins the transfers, shutdowns and lost leaders of a stop of the whole cluster into one incident. */
-import type { ClaimOf } from '../../formats/model/diagnosis.ts';
-import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
-import type { FaultRow } from '../../trace/model/queries/rows.ts';
-import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
-import { isActiveAt, type IncidentRows, type RunRows } from './find-incidents.ts';
+import type { ClaimOf } from '../../../formats/model/diagnosis.ts';
+import { hasServerClocks } from '../../../trace/model/coverage/coverage.ts';
+import type { FaultRow } from '../../../trace/model/queries/rows.ts';
+import { getQuorumSize, MAJORITY } from '../../../trace/model/quorums.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import { isActiveAt, type IncidentRows, type RunRows } from '../find-incidents.ts';
 
 /** Takes and returns the incidents in time order. */
 export function joinClusterStops(incidents: readonly IncidentRows[], run: RunRows): IncidentRows[] {
