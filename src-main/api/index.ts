@@ -215,20 +215,12 @@ export {
   describeHistoryLimits,
   describeHistoryTerm,
   describeLargerCluster,
-  describeVerdict,
 } from '../scenarios/given-logs/describe-history.ts';
-export {
-  describeAssumptions,
-  describeSafeEntries,
-  describeVoters,
-} from '../scenarios/given-logs/describe-outlook.ts';
-export {
-  listBlamedEntries,
-  searchHistory,
-  searchLargerCluster,
-  type HistoryVerdict,
-} from '../scenarios/given-logs/find-history.ts';
-export { findOutlook, type Outlook } from '../scenarios/given-logs/find-outlook.ts';
+export { answerLogs, describeRemarks, type LogsAnswer } from '../scenarios/given-logs/answer-logs.ts';
+export { describeVoters } from '../scenarios/given-logs/describe-outlook.ts';
+export { listBlamedEntries, searchLargerCluster } from '../scenarios/given-logs/find-history.ts';
+export { listWholeLogs } from '../scenarios/given-logs/given-nodes.ts';
+export { judgeQuestion, type QuestionVerdict } from '../scenarios/given-logs/judge-question.ts';
 export { describeRenaming, toNodeId, type GivenLogs } from '../scenarios/given-logs/given-logs.ts';
 export {
   appendEmptyLogs,

@@ -19,6 +19,8 @@ export interface AcceptorState {
   /** Absent if the question does not give it, and `NO_BALLOT` if the acceptor has promised nothing. */
   readonly promised?: Ballot;
   readonly accepted?: Proposal;
+  /** True if the question does not give the state, which may then be any. The other fields are absent. */
+  readonly isUnknown?: boolean;
 }
 
 /** A request that an acceptor granted: an Accept if it has a value, and otherwise a Prepare. */

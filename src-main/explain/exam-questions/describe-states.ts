@@ -29,16 +29,58 @@ export function describeStates(
       reasons: verdict.flaws.map((flaw) => describeFlaw(flaw, states, labels)),
     };
   const { choice, next } = verdict;
-  const outcome = choice
-    ? `${choice.value} ${choice.certainty === 'possible' ? 'may already be' : 'is'} chosen`
-    : 'nothing is chosen yet';
+  if (states.some(({ isUnknown }) => isUnknown)) return describePartialStates(verdict, states, labels);
   const sentences = [
     describeMajority(labels),
     choice && describeChoice(choice, states, labels),
     describeChoosable(next),
     choice?.certainty === 'shown' && describeLateAccepts(choice, states, labels),
   ];
-  return { title: `This state is possible, and ${outcome}`, reasons: [sentences.filter(Boolean).join(' ')] };
+  return {
+    title: `This state is possible, and ${describeOutcome(choice)}`,
+    reasons: [sentences.filter(Boolean).join(' ')],
+  };
+}
+
+/** Says only what holds whatever the unknown acceptors have promised and accepted. */
+function describePartialStates(
+  { choice, next }: StateVerdict & { isPossible: true },
+  states: States,
+  labels: AcceptorLabels,
+): { title: string; reasons: string[] } {
+  const unknown = listAcceptors(states, ({ isUnknown = false }) => isUnknown);
+  const opening = `${describeMajority(labels)} The ${unknown.length === 1 ? 'state' : 'states'} of ${nameAcceptors(labels, unknown)} ${unknown.length === 1 ? 'is' : 'are'} unknown.`;
+  if (unknown.length >= countMajority(states.length))
+    return {
+      title: 'Any value may already be chosen',
+      reasons: [
+        `${opening} That is a majority, so a proposer needs more replies before it can send a value.`,
+      ],
+    };
+  const outcome = describeOutcome(choice);
+  const holders = listAcceptors(
+    states,
+    ({ accepted }) => getBallot(accepted) >= (choice?.ballot ?? Infinity),
+  );
+  const reason =
+    choice?.certainty === 'possible'
+      ? `Together with ${nameAcceptors(labels, holders)}, ${unknown.length === 1 ? 'it' : 'they'} may have accepted ${choice.value} in ballot ${labels.formatBallot(choice.ballot)}. No other value can have been chosen.`
+      : choice
+        ? `${describeChoice(choice, states, labels)} Only ${choice.value} can be chosen from now on.`
+        : 'Even so, no majority can have accepted a value in one ballot.';
+  const [value, ...others] = new Set(next.map(({ highest }) => highest?.value));
+  const duty = value === undefined ? 'may send any value' : `must send ${value}`;
+  const title =
+    others.length > 0 || (choice && choice.certainty !== 'possible')
+      ? `The known states are possible, and ${outcome}`
+      : `With these replies, the proposer ${duty}, ${choice && choice.value === value ? outcome.replace(`${value} `, 'which ') : `and ${outcome}`}`;
+  return { title, reasons: [`${opening} ${reason}`] };
+}
+
+function describeOutcome(choice: Choice | undefined): string {
+  return choice
+    ? `${choice.value} ${choice.certainty === 'possible' ? 'may already be' : 'is'} chosen`
+    : 'nothing is chosen yet';
 }
 
 /** Returns sentences for each ballot, including those that only some promise shows. */

@@ -29,12 +29,14 @@ export type StateVerdict =
   | { readonly isPossible: false; readonly flaws: readonly StateFlaw[] }
   | {
       readonly isPossible: true;
-      /** Absent if no history has a chosen value. */
+      /** Absent if no history has a chosen value, or if the unknown acceptors are a majority and so can have chosen any. */
       readonly choice: Choice | undefined;
+      /** Only quorums of known acceptors are listed. */
       readonly next: readonly NextProposal[];
       readonly history: readonly PastBallot[];
     };
 
+/** With unknown acceptors, the histories are those of all states that they could have. The README says why one search suffices. */
 export function judgeStates(states: readonly AcceptorState[]): StateVerdict {
   const flaws = findFlaws(states);
   if (flaws.length > 0) return { isPossible: false, flaws };
@@ -57,10 +59,19 @@ export function listNextProposals(states: readonly AcceptorState[]): NextProposa
     .map((highest) => ({
       highest,
       isOnlyValue: highest === proposals[0],
-      holders: listAcceptors(states, ({ accepted }) => getBallot(accepted) === getBallot(highest)),
-      lower: listAcceptors(states, ({ accepted }) => getBallot(accepted) < getBallot(highest)),
+      holders: listAcceptors(
+        states,
+        ({ accepted, isUnknown }) => !isUnknown && getBallot(accepted) === getBallot(highest),
+      ),
+      lower: listAcceptors(
+        states,
+        ({ accepted, isUnknown }) => !isUnknown && getBallot(accepted) < getBallot(highest),
+      ),
     }))
-    .filter(({ holders, lower }) => holders.length + lower.length >= countMajority(states.length));
+    .filter(
+      ({ holders, lower }) =>
+        holders.length > 0 && holders.length + lower.length >= countMajority(states.length),
+    );
 }
 
 export function listAcceptors(
@@ -91,14 +102,18 @@ function findFlaws(states: readonly AcceptorState[]): StateFlaw[] {
 /** An acceptor with a higher ballot may have accepted a lower one first, but after a choice every ballot has its value. */
 function findChoice(states: readonly AcceptorState[], history: readonly PastBallot[]): Choice | undefined {
   const majority = countMajority(states.length);
+  // Every unknown acceptor may be a part of the majority.
+  const needed = majority - listAcceptors(states, ({ isUnknown = false }) => isUnknown).length;
   const highest = states
     .flatMap(({ accepted }) => accepted ?? [])
     .sort((a, b) => b.ballot - a.ballot)
-    .slice(0, majority);
-  const candidate = highest[majority - 1];
+    .slice(0, Math.max(0, needed));
+  const candidate = highest[needed - 1];
   if (candidate === undefined || highest.some(({ value }) => value !== candidate.value)) return undefined;
-  if (states.filter(({ accepted }) => getBallot(accepted) === candidate.ballot).length >= majority)
-    return { ...candidate, certainty: 'shown' };
+  const shown = listProposals(states).find(
+    ({ ballot }) => states.filter(({ accepted }) => getBallot(accepted) === ballot).length >= majority,
+  );
+  if (shown) return { ...shown, certainty: 'shown' };
   const chosen = history.find(({ acceptors }) => acceptors.length >= majority);
   return chosen && 'stuckAt' in searchBallots(states, majority - 1)
     ? { ballot: chosen.ballot, value: chosen.value, certainty: 'implied' }

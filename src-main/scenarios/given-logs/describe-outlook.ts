@@ -1,18 +1,26 @@
 /** Puts into words who can win the next election, and which entries are safe to apply. */
-import { formatList, spellCount, spellNumber } from '../../text/words.ts';
+import { formatList, spellNumber } from '../../text/words.ts';
 import type { Outlook, Threat } from './find-outlook.ts';
 import { nameNode, nameNodes, type LogLabels } from './given-logs.ts';
-import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
+import type { Candidacy, LogsQuestion } from './given-nodes.ts';
 
 /** Names the votes that a node can get. */
-export function describeVoters({ candidates }: Outlook, node: number, labels: LogLabels): string {
-  const { voters = [], canWin = false } = candidates[node] ?? {};
-  if (voters.length === 0)
-    return candidates.length === 1 ? 'It needs only its own vote.' : 'It can get only its own vote.';
-  if (voters.length === candidates.length - 1)
-    return `It can get ${voters.length === 1 ? 'both' : `all ${spellNumber(candidates.length)}`} votes.`;
-  const names = [...voters.map((voter) => nameNode(labels, voter)), 'its own'];
-  return `It can get ${canWin ? '' : 'only '}the votes of ${formatList(names)}.`;
+export function describeVoters(
+  { voters, unknown, canWin }: Candidacy,
+  node: number,
+  question: LogsQuestion,
+): string {
+  const { nodes } = question;
+  if (nodes[node]?.isDown) return 'It is down.';
+  if (nodes[node]?.last === undefined) return 'Its log is unknown.';
+  const names = [...voters.map((voter) => nameNode(question, voter)), 'its own'];
+  const votes = voters.length === 0 ? 'its own vote' : `the votes of ${formatList(names)}`;
+  if (unknown.length > 0 && canWin !== true)
+    return `It can get ${votes}, and perhaps ${unknown.length === 1 ? 'that' : 'those'} of ${nameNodes(question, unknown)}.`;
+  if (nodes.length === 1) return 'It needs only its own vote.';
+  if (voters.length === nodes.length - 1)
+    return `It can get ${voters.length === 1 ? 'both' : `all ${spellNumber(nodes.length)}`} votes.`;
+  return `It can get ${canWin ? '' : 'only '}${votes}.`;
 }
 
 /** Says which entries are safe, and who could overwrite the others. */
@@ -33,18 +41,6 @@ export function describeSafeEntries(
       : `Every future leader has ${safe.length === 1 ? 'that entry' : 'those entries'}.`,
     conflicting.length > 0 &&
       `The conflicting entries of ${nameNodes(labels, conflicting)} are not safe: ${threat ? 'any winner' : winner} would overwrite them.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-export function describeAssumptions({ candidates: { length } }: Outlook): string {
-  return [
-    `A winner needs ${spellNumber(getQuorumSize(length, MAJORITY))} of ${spellCount(length, 'vote')}.`,
-    // Hardly any question is about a cluster of one or two.
-    length < 3 && 'If the cluster has more nodes, add their logs, because the answers can change.',
-    'The answers assume that no leader is in office and no message is in flight.',
-    'Safe means that no other entry can ever be committed at that index. It does not mean committed.',
   ]
     .filter(Boolean)
     .join(' ');

@@ -3,7 +3,7 @@ import type { Term } from '../../consensus/replica.ts';
 import { findBrokenRules, type BrokenRule, type GivenEntry } from './broken-rules.ts';
 import { addEmptyLogs, GIVEN_LOGS_MAX, type GivenLogs, type LogTerms } from './given-logs.ts';
 import { HistorySearch, type FoundTerm } from './history-search.ts';
-import { hasPrefix, LogTree, mayVoteFor, type Log } from './log-tree.ts';
+import { hasPrefix, LogTree, mayVoteFor, NO_LIMITS, type Log } from './log-tree.ts';
 import { countMissingVotes, searchMissingVotes, type MissingVotes } from './missing-votes.ts';
 import type { Pausable } from './possibilities.ts';
 
@@ -31,10 +31,10 @@ export const STATES_MAX = 50_000;
 /** The limit of the search for a simple history, and of the search for a proof that there is no history. */
 const QUICK_STATES_MAX = 20_000;
 
-export function* searchHistory(logs: GivenLogs): Pausable<HistoryVerdict> {
+export function* searchHistory(logs: GivenLogs, limits = NO_LIMITS): Pausable<HistoryVerdict> {
   const rules = findBrokenRules(logs);
   if (rules.length > 0) return { verdict: 'impossible', rules };
-  const tree = new LogTree(logs);
+  const tree = new LogTree(logs, limits);
   const counted = countMissingVotes(tree);
   if (counted) return { verdict: 'lacks-votes', ...counted };
   const simple = yield* new HistorySearch(tree, {
@@ -45,7 +45,7 @@ export function* searchHistory(logs: GivenLogs): Pausable<HistoryVerdict> {
   const search = new HistorySearch(tree, { allowsPartialLogs: true, statesMax: STATES_MAX });
   const found = yield* search.run();
   if (found) return { verdict: 'possible', history: chooseDeliveries(found, tree.given) };
-  const proof = yield* searchMissingVotes(new LogTree(logs), QUICK_STATES_MAX);
+  const proof = yield* searchMissingVotes(new LogTree(logs, limits), QUICK_STATES_MAX);
   if (proof) return { verdict: 'lacks-votes', ...proof };
   return { verdict: 'not-found', limit: search.isExhausted ? 'states' : 'hidden-terms' };
 }

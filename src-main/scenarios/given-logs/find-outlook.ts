@@ -1,12 +1,12 @@
 /** Finds which nodes can win the next election, and which entries no sequence of elections can replace. */
 import type { GivenLogs, LogTerms } from './given-logs.ts';
+import { getLastEntry, listCandidacies, type Candidacy } from './given-nodes.ts';
 import { hasPrefix, LogTree, mayVoteFor, type Log } from './log-tree.ts';
 import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
 
 /** It assumes that no leader is in office and no message is in flight. Nodes are positions in the given logs. */
 export interface Outlook {
-  /** For each node, the other nodes that can vote for it in the next election. */
-  readonly candidates: readonly { readonly voters: readonly number[]; readonly canWin: boolean }[];
+  readonly candidates: readonly Candidacy[];
   /** The entries at whose indexes no other entry can ever be committed. */
   readonly safe: LogTerms;
   /** The nodes that have another entry at the index of a safe one. */
@@ -34,10 +34,7 @@ export function findOutlook(logs: GivenLogs): Outlook {
   const tree = new LogTree(logs);
   const { given, empty } = tree;
   const nodes = [...given.keys()];
-  const candidates = given.map((own, node) => {
-    const voters = nodes.filter((voter) => voter !== node && mayVoteFor(given[voter] ?? empty, own));
-    return { voters, canWin: voters.length >= countNeededVoters(given) };
-  });
+  const candidates = listCandidacies(logs.map((log) => ({ last: getLastEntry(log) })));
   const leaders = listFutureLeaders(given, nodes);
   const isKeptBy = (node: number, prefix: Log): boolean => hasPrefix(given[node] ?? empty, prefix);
   const newest = given.reduce((best, log) => (mayVoteFor(log, best) ? best : log));

@@ -73,7 +73,7 @@ export class HistorySearch {
     if (next === undefined && given.every((log, node) => logs[node]?.includes(log))) return [];
     const spareTerms = (next?.term ?? Infinity) - lastTerm - 1;
     if (isDeadEnd(this.#tree, { logs, elected, spareTerms }, hidden > 0)) return undefined;
-    const nodes = identifyNodes(logs, given);
+    const nodes = identifyNodes(logs, this.#tree);
     const key = `${lastTerm} ${nodes.key}`;
     if ((this.#failed.get(key) ?? -1) >= hidden) return undefined;
     const mayHide = hidden > 0 && spareTerms > 0;
@@ -83,7 +83,7 @@ export class HistorySearch {
       const isHidden = choice.term !== next?.term;
       const { before, leader, base, end } = choice;
       const sent = end.prefixes.slice(this.#goal.allowsPartialLogs ? 0 : base.prefixes.length - 1);
-      const after = replicate(before, leader, sent);
+      const after = replicate(before, leader, sent, this.#tree.listAbsent(choice.term));
       if (isHidden && !addsLog(logs, after)) continue;
       const rest = yield* this.#search(
         after,
@@ -109,14 +109,15 @@ export class HistorySearch {
       const keeps = (node: number): number =>
         Number(hasPrefix(this.#tree.given[node] ?? next.base, next.end));
       for (const leader of candidates.toSorted((a, b) => keeps(b) - keeps(a)))
-        if (logs[leader]?.includes(next.base))
-          for (const before of listElections(logs, leader, next.base)) yield { ...next, leader, before };
+        if (logs[leader]?.includes(next.base) && this.#tree.mayLead(leader, next.term))
+          for (const before of listElections(logs, leader, next.base, this.#tree.listAbsent(next.term)))
+            yield { ...next, leader, before };
     }
     if (hiddenTerm === undefined) return;
     for (const leader of candidates)
       for (const base of logs[leader] ?? [])
         for (const end of [base, this.#tree.append(base, hiddenTerm)])
-          for (const before of listElections(logs, leader, base))
+          for (const before of listElections(logs, leader, base, this.#tree.listAbsent(hiddenTerm)))
             yield { term: hiddenTerm, leader, base, end, before };
   }
 }

@@ -11,6 +11,16 @@ export interface Log {
   readonly prefixes: readonly Log[];
 }
 
+/** What a question says about a history, besides the logs at its end. */
+export interface HistoryLimits {
+  /** For each node, the last term in which it may lead, vote or receive entries. */
+  readonly lastTerms: readonly Term[];
+  /** The node that must lead a term. The given logs must have an entry of that term. */
+  readonly leaders: ReadonlyMap<Term, number>;
+}
+
+export const NO_LIMITS: HistoryLimits = { lastTerms: [], leaders: new Map() };
+
 /**
  * Holds only the prefixes at which a given log ends or changes its term. A node with any other prefix could as well
  * have received the entries up to the next such point.
@@ -23,10 +33,12 @@ export class LogTree {
   readonly terms: readonly { readonly term: Term; readonly base: Log; readonly end: Log }[];
   /** For each number of those terms, starting with none: the ends of their leaders' logs that no other of them extends. */
   readonly branches: readonly (readonly Log[])[];
+  readonly limits: HistoryLimits;
   readonly #logs = new Map<string, Log>();
 
   /** @param given Logs that break no rule. */
-  constructor(given: GivenLogs) {
+  constructor(given: GivenLogs, limits = NO_LIMITS) {
+    this.limits = limits;
     this.empty = this.#add([], []);
     const points = given.flatMap((log) =>
       log.flatMap((term, at) => (term === log[at + 1] ? [] : [log.slice(0, at + 1)])),
@@ -48,6 +60,15 @@ export class LogTree {
       const ends = this.terms.slice(0, count).map(({ end }) => end);
       return ends.filter((log) => !ends.some((other) => other !== log && hasPrefix(other, log)));
     });
+  }
+
+  /** Returns the nodes that take no part in the term. */
+  listAbsent(term: Term): number[] {
+    return this.limits.lastTerms.flatMap((last, node) => (last < term ? node : []));
+  }
+
+  mayLead(node: number, term: Term): boolean {
+    return (this.limits.leaders.get(term) ?? node) === node;
   }
 
   /** Returns the log with one more entry. */

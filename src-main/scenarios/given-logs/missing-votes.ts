@@ -46,7 +46,7 @@ export function* searchMissingVotes(tree: LogTree, statesMax: number): Pausable<
   for (let state = open.pop(); state !== undefined; state = open.pop()) {
     const { logs, elected, spareTerms } = state;
     if (elected === terms.length && given.every((log, node) => logs[node]?.includes(log))) return undefined;
-    const { key, distinct } = identifyNodes(logs, given);
+    const { key, distinct } = identifyNodes(logs, tree);
     if ((spareTermsSeen.get(`${elected} ${key}`) ?? -1) >= spareTerms) continue;
     spareTermsSeen.set(`${elected} ${key}`, spareTerms);
     electedMax = Math.max(electedMax, elected);
@@ -66,20 +66,24 @@ function* listNextStates(
   leaders: readonly number[],
 ): Generator<SearchState> {
   const { logs, elected, spareTerms } = state;
-  function* lead(base: Log, end: Log, lastGivenTerm: Term): Generator<Possibilities> {
+  function* lead(base: Log, end: Log, lastGivenTerm: Term, isHidden: boolean): Generator<Possibilities> {
+    // A hidden term counts as the lowest that it can be, in which the most nodes take part.
+    const absent = tree.listAbsent(lastGivenTerm + Number(isHidden));
     const lostTerm = toLostTerm(lastGivenTerm);
     const ends = end.lastTerm === lostTerm ? [end] : [tree.append(end, lostTerm), end];
-    for (const leader of leaders.filter((node) => logs[node]?.includes(base)))
-      for (const before of listElections(logs, leader, base))
-        for (const { prefixes } of ends) yield replicate(before, leader, prefixes, mayReplace);
+    for (const leader of leaders.filter(
+      (node) => logs[node]?.includes(base) && (isHidden || tree.mayLead(node, lastGivenTerm)),
+    ))
+      for (const before of listElections(logs, leader, base, absent))
+        for (const { prefixes } of ends) yield replicate(before, leader, prefixes, absent, mayReplace);
   }
   const [last, next] = [tree.terms[elected - 1], tree.terms[elected]];
   if (last && spareTerms > 0)
     for (const base of new Set(logs.flat()))
-      for (const after of lead(base, base, last.term))
+      for (const after of lead(base, base, last.term, true))
         if (addsLog(logs, after)) yield { logs: after, elected, spareTerms: spareTerms - 1 };
   if (next)
-    for (const after of lead(next.base, next.end, next.term))
+    for (const after of lead(next.base, next.end, next.term, false))
       yield { logs: after, elected: elected + 1, spareTerms: countSpareTerms(tree, elected + 1) };
 }
 

@@ -1,6 +1,6 @@
 /** The logs that each node could hold during a search, and how an election and its leader change them. */
 import { getQuorumSize, MAJORITY } from '../../trace/model/quorums.ts';
-import { hasPrefix, mayVoteFor, type Log } from './log-tree.ts';
+import { hasPrefix, mayVoteFor, type Log, type LogTree } from './log-tree.ts';
 
 /** For each node, the logs that it could hold, ordered by id. Deliveries only add to them, so they need no branching. */
 export type Possibilities = readonly (readonly Log[])[];
@@ -15,9 +15,11 @@ export const STATES_BETWEEN_PAUSES = 100;
  */
 export function identifyNodes(
   logs: Possibilities,
-  given: readonly Log[],
+  { given, limits }: LogTree,
 ): { key: string; distinct: number[] } {
-  const keys = logs.map((own, node) => `${given[node]?.id}:${own.map(({ id }) => id).join()}`);
+  const keys = logs.map(
+    (own, node) => `${given[node]?.id}:${limits.lastTerms[node] ?? ''}:${own.map(({ id }) => id).join()}`,
+  );
   return {
     key: keys.toSorted().join(' '),
     distinct: [...keys.keys()].filter((node) => keys.indexOf(keys[node] ?? '') === node),
@@ -25,11 +27,19 @@ export function identifyNodes(
 }
 
 /** Lists the ways in which a majority can vote for the node. Each keeps only the logs that allow those votes. */
-export function* listElections(logs: Possibilities, leader: number, base: Log): Generator<Possibilities> {
+export function* listElections(
+  logs: Possibilities,
+  leader: number,
+  base: Log,
+  absent: readonly number[],
+): Generator<Possibilities> {
+  if (absent.includes(leader)) return;
   const asVoter = logs.map((own, node) =>
     node === leader ? [base] : own.filter((log) => mayVoteFor(log, base)),
   );
-  const able = [...logs.keys()].filter((node) => node !== leader && asVoter[node]?.length !== 0);
+  const able = [...logs.keys()].filter(
+    (node) => node !== leader && !absent.includes(node) && asVoter[node]?.length !== 0,
+  );
   const restricted = able.filter((node) => asVoter[node]?.length !== logs[node]?.length);
   const missing = getQuorumSize(logs.length, MAJORITY) - 1 - (able.length - restricted.length);
   for (const voters of listSubsets(restricted, missing))
@@ -46,10 +56,12 @@ export function replicate(
   before: Possibilities,
   leader: number,
   sent: readonly Log[],
+  absent: readonly number[],
   replaces = (log: Log, old: Log): boolean => !hasPrefix(old, log),
 ): Possibilities {
   return before.map((own, node) => {
     if (node === leader) return sent.slice(-1);
+    if (absent.includes(node)) return own;
     const added = sent.filter((log) => !own.includes(log) && own.some((old) => replaces(log, old)));
     return [...own, ...added].sort((a, b) => a.id - b.id);
   });

@@ -22,7 +22,8 @@ const promises = computed(() => {
   const { pasted } = props;
   if (pasted.form === 'messages' || pasted.states.every(({ promised }) => promised === undefined))
     return null;
-  return pasted.states.map(({ promised }) => {
+  return pasted.states.map(({ promised, isUnknown }) => {
+    if (isUnknown) return 'unknown';
     if (promised === undefined) return 'not given';
     return promised === NO_BALLOT ? 'nothing' : pasted.formatBallot(promised);
   });
@@ -79,7 +80,9 @@ const rows = computed(() => {
             >
               {{ cell.text }}<span v-if="cell.remark" class="sr-only">, {{ cell.remark }}</span>
             </span>
-            <span v-if="row.length === 0" class="text-t2">nothing</span>
+            <span v-if="row.length === 0" class="text-t2">{{
+              pasted.form === 'states' && pasted.states[acceptor]?.isUnknown ? 'unknown' : 'nothing'
+            }}</span>
           </div>
         </td>
       </tr>

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
-  describeAssumptions,
   describeHistoryLimits,
   describeHistoryTerm,
   describeLargerCluster,
+  describeRemarks,
   describeRenaming,
-  describeSafeEntries,
-  describeVerdict,
   listBlamedEntries,
   spellCount,
 } from '../../../src-main/api/index.ts';
@@ -28,23 +26,32 @@ const library = useRunLibraryStore();
 
 const QUESTION = 'Can these logs happen, who can win, and what is safe?';
 
-const read = computed(() => (store.pasted?.logs.length ? store.pasted : null));
-const size = computed(() => read.value?.logs.length ?? 0);
+const read = computed(() => (store.pasted?.nodes.length ? store.pasted : null));
+const size = computed(() => read.value?.nodes.length ?? 0);
 const found = computed(() => (exam.areAnswersHidden ? null : store.found));
-const outlook = computed(() => (exam.areAnswersHidden ? null : store.outlook));
+const answer = computed(() => (exam.areAnswersHidden ? null : store.answer));
+const marked = computed(() =>
+  found.value?.verdict === 'impossible' || found.value?.verdict === 'lacks-votes'
+    ? listBlamedEntries(found.value)
+    : [],
+);
+const hasRemarks = computed(
+  () => read.value?.commitIndex !== undefined || (read.value?.nodes.some(describeRemarks) ?? false),
+);
 
-const answer = computed<{ title: string; reasons: readonly string[] }>(() => {
+const heading = computed<{ title: string; reasons: readonly string[] }>(() => {
   if (store.problem !== null) return { title: 'These logs cannot be read', reasons: [store.problem] };
   if (read.value === null)
     return { title: QUESTION, reasons: ['Type or paste the logs of an exam question.'] };
   if (exam.areAnswersHidden)
     return { title: QUESTION, reasons: [`The cluster has ${spellCount(size.value, 'node')}.`] };
-  if (found.value === null) return { title: 'Searching for a history…', reasons: [] };
-  const verdict = describeVerdict(found.value, size.value, read.value);
-  return outlook.value ? { ...verdict, reasons: [describeSafeEntries(outlook.value, read.value)] } : verdict;
+  return answer.value ?? { title: 'Searching for a history…', reasons: [] };
 });
 
-const history = computed(() => (found.value?.verdict === 'possible' ? found.value.history : []));
+/** The history explains only the logs, so it could contradict a remark. */
+const history = computed(() =>
+  found.value?.verdict === 'possible' && !hasRemarks.value ? found.value.history : [],
+);
 const historyRows = computed(() => {
   const texts = history.value.map((_, at) => describeHistoryTerm(history.value, at, read.value ?? undefined));
   return history.value.map(({ term }, at) => ({
@@ -56,39 +63,34 @@ const historyRows = computed(() => {
 const isBlocked = computed(() => library.running !== null && !library.isGivenLogsRunning);
 
 function addEmptyLogs(): void {
-  store.addEmptyLogs();
+  exam.text = store.largerText ?? exam.text;
   emit('extend');
 }
 
 /** While the answers are hidden, the button must not give them away, so it is there for any logs. */
 function start(): void {
-  if (read.value && store.found?.verdict === 'possible') void library.startGivenLogs(read.value.logs);
+  if (store.logs && store.found?.verdict === 'possible') void library.startGivenLogs(store.logs);
   else exam.areAnswersHidden = false;
 }
 </script>
 
 <template>
-  <AnswerHeading :title="answer.title" :reasons="answer.reasons" :can-hide="read !== null">
+  <AnswerHeading :title="heading.title" :reasons="heading.reasons" :can-hide="read !== null">
     <p v-if="found && store.largerSize">
       {{ describeLargerCluster(store.largerSize) }}
-      <button type="button" class="link" @click="addEmptyLogs">
+      <button v-if="store.largerText" type="button" class="link" @click="addEmptyLogs">
         Add {{ spellCount(store.largerSize - size, 'empty log') }}
       </button>
     </p>
   </AnswerHeading>
-  <GivenLogsGrid
-    v-if="read"
-    :pasted="read"
-    :marked="found ? listBlamedEntries(found) : []"
-    :outlook="outlook"
-  />
-  <p v-if="read && (outlook || read.firstIndex > 1)" class="text-t2">
-    {{ outlook && describeAssumptions(outlook) }}
+  <GivenLogsGrid v-if="read" :pasted="read" :marked="marked" :answer="answer" />
+  <p v-if="read && (answer?.assumptions || read.firstIndex > 1)" class="text-t2">
+    {{ answer?.assumptions }}
     <template v-if="read.firstIndex > 1">
       All nodes are assumed to have the same entries before index {{ read.firstIndex }}.
     </template>
   </p>
-  <template v-if="read && (outlook || exam.areAnswersHidden)">
+  <template v-if="read && store.logs && (answer?.safe || exam.areAnswersHidden)">
     <RunningNote v-if="isBlocked" />
     <p class="flex items-center gap-3 text-t2">
       <button
@@ -100,6 +102,7 @@ function start(): void {
         Start this cluster
       </button>
       Its timers are stopped, so you choose who starts the next election.
+      <template v-if="hasRemarks">It has only the logs: every node runs, and none leads.</template>
       <template v-if="read.firstIndex !== 1">In the cluster, the logs start at index 1.</template>
       {{ describeRenaming(read) }}
     </p>

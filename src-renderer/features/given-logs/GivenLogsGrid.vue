@@ -1,20 +1,23 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core';
 import { computed, useTemplateRef } from 'vue';
-import { describeRenaming, describeVoters, toNodeId } from '../../../src-main/api/index.ts';
-import type { GivenEntry, Outlook, PastedLogs } from '../../../src-main/api/index.ts';
+import { describeRemarks, describeRenaming, describeVoters, toNodeId } from '../../../src-main/api/index.ts';
+import type { GivenEntry, LogsAnswer, PastedLogs } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { assignTermHues } from './term-hues.ts';
 
-/** Shows how the text was read, with one row for each node. With an outlook, it adds who can win and what is safe. */
-const props = defineProps<{ pasted: PastedLogs; marked: readonly GivenEntry[]; outlook: Outlook | null }>();
+/** Shows how the text was read, with one row for each node. With an answer, it adds who can win and what is safe. */
+const props = defineProps<{ pasted: PastedLogs; marked: readonly GivenEntry[]; answer: LogsAnswer | null }>();
 const appearance = useAppearanceStore();
 const palette = computed(() => createPalette(appearance.tokens));
 
 const indexes = computed(() => {
-  const { logs, firstIndex } = props.pasted;
-  return Array.from({ length: Math.max(...logs.map(({ length }) => length)) }, (_, at) => firstIndex + at);
+  const { nodes, firstIndex } = props.pasted;
+  return Array.from(
+    { length: Math.max(...nodes.map(({ log = [] }) => log.length)) },
+    (_, at) => firstIndex + at,
+  );
 });
 
 const columns = computed(() => Math.max(1, indexes.value.length));
@@ -27,13 +30,20 @@ const isBeside = computed(
   () => width.value / appearance.tokens.rem >= columns.value * WIDTHS.entry + WIDTHS.rest,
 );
 
+const VERDICTS = new Map([
+  [true, 'Can win'],
+  [false, 'Cannot win'],
+  [undefined, 'Unknown'],
+]);
+
 const rows = computed(() => {
-  const { pasted, marked, outlook } = props;
-  const hues = assignTermHues(pasted.logs.flat());
-  const showsIds = describeRenaming(pasted) === '';
-  const safe = outlook && outlook.safe.length > 0 ? [outlook.safe] : [];
-  return [...pasted.logs, ...safe].map((log, node) => {
-    const isSafeRow = node === pasted.logs.length;
+  const { pasted, marked } = props;
+  const hues = assignTermHues(pasted.nodes.flatMap(({ log = [] }) => log));
+  const showsIds = describeRenaming(pasted) === '' && pasted.nodes.every(({ log }) => log);
+  const safe: typeof pasted.nodes = props.answer?.safe?.length ? [{ log: props.answer.safe }] : [];
+  return [...pasted.nodes, ...safe].map((given, node) => {
+    const { log = [], last } = given;
+    const isSafeRow = node === pasted.nodes.length;
     const id = isSafeRow ? 'Safe' : toNodeId(node);
     const name = pasted.names[node] || id;
     const cells = log.map((term, at) => {
@@ -41,14 +51,24 @@ const rows = computed(() => {
       const isMarked = marked.some((entry) => entry.node === node && entry.at === at);
       return { term, isMarked, style: { background: fill, color: ink } };
     });
-    const candidate = outlook?.candidates[node];
-    const answer = outlook &&
-      candidate && {
-        verdict: candidate.canWin ? 'Can win' : 'Cannot win',
-        tone: candidate.canWin ? 'text-t1' : 'text-t3',
-        votes: describeVoters(outlook, node, pasted),
-      };
-    return { id, name, hasId: showsIds && name !== id, isSafeRow, cells, answer };
+    const candidacy = props.answer?.candidacies[node];
+    const answer = candidacy && {
+      verdict: VERDICTS.get(candidacy.canWin),
+      tone: candidacy.canWin ? 'text-t1' : 'text-t3',
+      votes: describeVoters(candidacy, node, pasted),
+    };
+    const ending = last ? `last index ${last.index}, last term ${last.term}` : 'unknown';
+    const standIn = given.log ? 'empty' : ending;
+    return {
+      id,
+      name,
+      hasId: showsIds && name !== id,
+      remarks: describeRemarks(given),
+      isSafeRow,
+      cells,
+      standIn,
+      answer,
+    };
   });
 });
 </script>
@@ -72,6 +92,7 @@ const rows = computed(() => {
           >
             {{ row.name }}
             <span v-if="row.hasId" class="ml-0.5 font-normal text-t2">{{ row.id }}</span>
+            <span v-if="row.remarks" class="block font-normal text-t2">{{ row.remarks }}</span>
           </th>
           <td v-for="(cell, at) in row.cells" :key="at" class="px-px py-0.5">
             <div
@@ -82,8 +103,12 @@ const rows = computed(() => {
               {{ cell.term }}
             </div>
           </td>
-          <td v-if="row.cells.length < columns" :colspan="columns - row.cells.length" class="h-7 text-t2">
-            {{ row.cells.length === 0 ? 'empty' : '' }}
+          <td
+            v-if="row.cells.length < columns"
+            :colspan="columns - row.cells.length"
+            class="h-7 whitespace-nowrap text-t2"
+          >
+            {{ row.cells.length === 0 ? row.standIn : '' }}
           </td>
           <template v-if="row.answer && isBeside">
             <td class="px-3 font-semibold whitespace-nowrap" :class="row.answer.tone">

@@ -1,13 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import {
+  answerLogs,
   appendEmptyLogs,
-  findOutlook,
+  judgeQuestion,
+  listWholeLogs,
   parsePastedLogs,
-  searchHistory,
   searchLargerCluster,
 } from '../../../src-main/api/index.ts';
-import type { HistoryVerdict, PastedLogs } from '../../../src-main/api/index.ts';
+import type { PastedLogs, QuestionVerdict } from '../../../src-main/api/index.ts';
 import { trackPromise } from '../../bridge/activity.ts';
 import { useExamQuestionsStore } from '../exam-questions/exam-questions-store.ts';
 
@@ -19,14 +20,14 @@ export const useGivenLogsStore = defineStore('given-logs', () => {
   const exam = useExamQuestionsStore();
   const parsed = computed(() => parsePastedLogs(exam.getQuestion('raft')));
   const problem = computed(() => ('problem' in parsed.value ? parsed.value.problem : null));
-  const pasted = computed(() => ('logs' in parsed.value ? parsed.value : null));
+  const pasted = computed(() => ('nodes' in parsed.value ? parsed.value : null));
+  /** Undefined unless the question gives every log whole. */
+  const logs = computed(() => (pasted.value ? listWholeLogs(pasted.value) : undefined));
   /** Null while the search for the current text is running. */
-  const found = shallowRef<HistoryVerdict | null>(null);
+  const found = shallowRef<QuestionVerdict | null>(null);
   /** If the logs have no history with this number of nodes, the result of `searchLargerCluster` once it is known. */
   const largerSize = shallowRef<number | null>();
-  const outlook = computed(() =>
-    pasted.value && found.value?.verdict === 'possible' ? findOutlook(pasted.value.logs) : null,
-  );
+  const answer = computed(() => pasted.value && found.value && answerLogs(pasted.value, found.value));
 
   /** Returns undefined if the text has changed. */
   async function runInSlices<Result>(
@@ -44,11 +45,11 @@ export const useGivenLogsStore = defineStore('given-logs', () => {
   }
 
   async function search(wanted: PastedLogs): Promise<void> {
-    const verdict = await runInSlices(searchHistory(wanted.logs), wanted);
+    const verdict = await runInSlices(judgeQuestion(wanted), wanted);
     if (verdict === undefined || wanted !== pasted.value) return;
     found.value = verdict;
-    if (verdict.verdict === 'possible' || verdict.verdict === 'impossible') return;
-    const size = await runInSlices(searchLargerCluster(wanted.logs), wanted);
+    if (!logs.value || (verdict.verdict !== 'lacks-votes' && verdict.verdict !== 'not-found')) return;
+    const size = await runInSlices(searchLargerCluster(logs.value), wanted);
     if (wanted === pasted.value) largerSize.value = size;
   }
 
@@ -57,15 +58,17 @@ export const useGivenLogsStore = defineStore('given-logs', () => {
     (wanted) => {
       found.value = null;
       largerSize.value = undefined;
-      if (wanted && wanted.logs.length > 0) void trackPromise('history search', search(wanted));
+      if (wanted && wanted.nodes.length > 0) void trackPromise('history search', search(wanted));
     },
     { immediate: true, flush: 'sync' },
   );
 
-  function addEmptyLogs(): void {
-    if (pasted.value && largerSize.value)
-      exam.text = appendEmptyLogs(exam.text, pasted.value, largerSize.value);
-  }
+  /** The text with empty logs up to `largerSize`. Null if it could not be read, as when it states the size of the cluster. */
+  const largerText = computed(() => {
+    const text =
+      pasted.value && largerSize.value && appendEmptyLogs(exam.text, pasted.value, largerSize.value);
+    return text && 'nodes' in parsePastedLogs(text) ? text : null;
+  });
 
-  return { problem, pasted, found, largerSize, outlook, addEmptyLogs };
+  return { problem, pasted, logs, found, largerSize, largerText, answer };
 });

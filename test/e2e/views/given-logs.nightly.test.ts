@@ -19,6 +19,9 @@ inWindow('desktop', 'Exam questions', (open) => {
     for (const [text, answer] of [
       ['1 3 2', 'These logs are impossible'],
       ['1 x', 'These logs cannot be read'],
+      ['Server\tLast index\tLast term\nA\t6\t2\nB\t4\t3\nC\t4\t3', 'B and C can win, and A cannot'],
+      ['A (leader, term 2): 1 2\nB: 1 2 2\nC: 1', 'This state is impossible'],
+      ['A: 1; B: 1; C: 1. B has lost its disk.', 'These logs cannot be read'],
       ['1\n2\n3', 'These logs are impossible with three nodes'],
       ['1\n1 5\n1 5\n1 7\n1 8\n3\n3', 'No history was found for these seven nodes'],
     ] as const) {
@@ -94,6 +97,10 @@ inWindow('desktop', 'Exam questions', (open) => {
     await expect.poll(() => page.getByRole('main').innerText()).not.toMatch(/possible/);
     await click('Read it as Paxos acceptors');
     await heading('This state is impossible');
+
+    await box.fill('There are five acceptors, and three reply.\nA1: (7, plum)\nA2: (3, fig)\nA3: none');
+    await heading('With these replies, the proposer must send plum, which may already be chosen');
+    await page.getByRole('row', { name: 'A5 unknown' }).waitFor();
 
     await click('States');
     await heading('This state is possible, and nothing is chosen yet');

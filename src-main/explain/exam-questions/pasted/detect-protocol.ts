@@ -14,13 +14,14 @@ const PAIR = /^[^(<⟨]*[(<⟨] ?[^\s,]+, ?[^\s,]+ ?[)>⟩]\W*$/;
 /** Returns undefined if the text could be either, or is neither. */
 export function detectProtocol(text: string): ExamProtocol | undefined {
   const [raft, paxos] = [parsePastedLogs(text), parsePastedAcceptors(text)];
-  const logs = 'logs' in raft ? raft.logs.filter(({ length }) => length > 0) : [];
+  const nodes = 'nodes' in raft ? raft.nodes : [];
+  const logs = nodes.flatMap(({ log }) => (log?.length ? [log] : []));
   const form = 'form' in paxos && paxos.names.length > 1 ? paxos.form : undefined;
   const [hasPaxosWords, hasRaftWords] = [PAXOS_WORDS.test(text), RAFT_WORDS.test(text)];
-  if (hasRaftWords && !hasPaxosWords && logs.length > 0) return 'raft';
+  if (hasRaftWords && !hasPaxosWords && (/\braft\b/i.test(text) || nodes.some(({ last }) => last?.term)))
+    return 'raft';
   if (hasPaxosWords && !hasRaftWords && (form !== undefined || ONLY_PAXOS_WORDS.test(text))) return 'paxos';
-  if (logs.length === 0)
-    return form !== undefined && !('logs' in raft && raft.logs.length > 0) ? 'paxos' : undefined;
+  if (logs.length === 0) return form !== undefined && nodes.length === 0 ? 'paxos' : undefined;
   if (form === 'states' && text.split(/\r?\n/).filter((line) => PAIR.test(line)).length >= logs.length)
     return 'paxos';
   // Two numbers may be a ballot and a value, and a list of pairs may be a log or the accepted proposals.

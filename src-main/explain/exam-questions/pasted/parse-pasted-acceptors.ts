@@ -1,10 +1,15 @@
 /** Reads the states or the steps of acceptors as people type or paste them, and says what was read. */
+import { checkWhole } from '../../../scenarios/given-logs/pasted/check-whole.ts';
+import { completeCluster, refuseFact } from '../../../scenarios/given-logs/pasted/cluster-size.ts';
 import {
+  checkSize,
   describeSkipped,
   PasteError,
   quote,
+  quoteWhole,
   readPasted,
 } from '../../../scenarios/given-logs/pasted/lines.ts';
+import { readRemarks, type Fact } from '../../../scenarios/given-logs/pasted/remarks.ts';
 import { NAME_CHARS_MAX } from '../../../scenarios/given-logs/pasted/words.ts';
 import { shortenMiddle, spellCount, spellNumber } from '../../../text/words.ts';
 import {
@@ -14,11 +19,14 @@ import {
   type AcceptorLabels,
   type AcceptorState,
   type Ballot,
+  type Step,
 } from '../acceptors.ts';
 import type { StepRows } from '../judge-steps.ts';
+import { numberBallots, type BallotNumbering, type TypedBallot } from './number-ballots.ts';
+import { checkFacts, PAXOS_GRAMMAR } from './read-remarks.ts';
 import { readState } from './read-state.ts';
-import { isRowOfSteps, readSteps } from './read-steps.ts';
-import { selectAcceptors, type AcceptorSelection } from './select-acceptors.ts';
+import { areSteps, findValueMarker, readSteps } from './read-steps.ts';
+import { readMissingState, selectAcceptors, type AcceptorSelection } from './select-acceptors.ts';
 
 export type PastedAcceptors = AcceptorLabels & {
   /** Says what was read, and what was skipped. Empty if the text is blank. */
@@ -29,57 +37,160 @@ export type PastedAcceptors = AcceptorLabels & {
   );
 
 const LIMITS = `It can have up to ${ACCEPTORS_MAX} acceptors with ${ACCEPTOR_STEPS_MAX} steps each.`;
-/** The ballot `3.1` is the number 3,001. */
-const PROPOSERS_PER_ROUND = 1_000;
 
 /** Returns the acceptors, or sentences that name the first problem. A text without an acceptor has no names. */
 export function parsePastedAcceptors(text: string): PastedAcceptors | { readonly problem: string } {
   return readPasted(text, LIMITS, (lines) => {
     const selection = selectAcceptors(lines);
+    const { rows, remarks, header } = selection;
+    checkSize(remarks, LIMITS);
     checkAcceptors(selection);
-    return selection.rows.some(({ body }) => isRowOfSteps(body))
-      ? readMessages(selection)
-      : readStates(selection);
+    if (rows.length === 0) {
+      const unread = describeSkipped(remarks.map((remark) => remark.text));
+      return {
+        form: 'states',
+        states: [],
+        names: [],
+        formatBallot: String,
+        account: unread && `No acceptor was found. ${unread}`,
+      };
+    }
+    // Steps have their own order, so other columns can only describe states.
+    const pasted =
+      (selection.columns?.join() ?? 'ballot,value') === 'ballot,value' && areSteps(rows)
+        ? readMessages(selection)
+        : readStates(selection);
+    const parts = [
+      header,
+      ...rows.flatMap(({ name, body, verb }) => [name, verb, body]),
+      ...remarks.map((remark) => remark.text),
+    ];
+    checkWhole(lines, parts, PAXOS_GRAMMAR.examples);
+    return pasted;
   });
 }
 
 function readStates(selection: AcceptorSelection): PastedAcceptors {
-  const typed = selection.rows.map(({ number, body }) => readState(number, body, selection.columns));
-  const { toBallot, formatBallot } = numberBallots(
-    typed.flatMap((one) => [one.promised, one.accepted?.ballot]),
+  const { rows, columns } = selection;
+  const typed = rows.map(({ number, body }) =>
+    readMissingState(body) ? undefined : readState(number, body, columns),
   );
-  const states = typed.map(({ promised, accepted }) => ({
-    ...(promised !== undefined && { promised: promised === null ? NO_BALLOT : toBallot(promised) }),
-    ...(accepted && { accepted: { ballot: toBallot(accepted.ballot), value: accepted.value } }),
-  }));
-  const hasNumbers = typed.some(({ accepted }) => /^\d+$/.test(accepted?.value ?? ''));
-  const account = describeReading(
-    `the ${states.length === 1 ? 'state' : 'states'} of ${spellCount(states.length, 'acceptor')}${hasNumbers ? ', with numbers as values' : ''}`,
+  const values = typed.flatMap((one) => one?.accepted?.value ?? []);
+  const { names, facts, skipped } = readCluster(
     selection,
+    typed.map((one) => one === undefined),
+    values,
   );
-  return { form: 'states', states, names: listNames(selection), formatBallot, account };
+  const ballots = rows.flatMap(({ number }, at) =>
+    [typed[at]?.accepted?.ballot, typed[at]?.promised].flatMap((text) =>
+      text ? { line: number, text } : [],
+    ),
+  );
+  checkPairs(
+    ballots,
+    typed.flatMap((one) => one?.accepted?.ballot ?? []),
+  );
+  const numbering = numberBallots([...ballots, ...listNextBallots(facts)]);
+  const { toBallot, formatBallot } = numbering;
+  const states = names.map((_, at): AcceptorState => {
+    const { promised, accepted } = typed[at] ?? {};
+    return {
+      ...(typed[at] === undefined && { isUnknown: true }),
+      ...(promised !== undefined && { promised: promised === null ? NO_BALLOT : toBallot(promised) }),
+      ...(accepted && { accepted: { ballot: toBallot(accepted.ballot), value: accepted.value } }),
+    };
+  });
+  const steps = states.flatMap(({ promised = NO_BALLOT, accepted }) => [
+    { ballot: promised },
+    ...(accepted ? [accepted] : []),
+  ]);
+  checkNextBallots(facts, steps, numbering);
+  const unknown = states.filter(({ isUnknown }) => isUnknown).length;
+  const details = [
+    `Read the ${states.length === 1 ? 'state' : 'states'} of ${spellCount(states.length, 'acceptor')}`,
+    unknown > 0 && `${spellNumber(unknown)} of them unknown`,
+    values.some((value) => /^\d+$/.test(value)) && 'with numbers as values',
+  ];
+  return {
+    form: 'states',
+    states,
+    names,
+    formatBallot,
+    account: describeReading(details, numbering, skipped),
+  };
 }
 
 function readMessages(selection: AcceptorSelection): PastedAcceptors {
-  const typed = selection.rows.map(({ number, body }) => readSteps(number, body));
-  const { toBallot, formatBallot } = numberBallots(
-    typed.flatMap(({ steps, asked }) => [...steps.map(({ ballot }) => ballot), ...asked]),
+  const hasMarker = findValueMarker(selection.rows.map(({ body }) => body));
+  // A row lists everything that its acceptor granted, so one that only crashed has no steps.
+  const typed = selection.rows.map(({ number, body }) =>
+    readSteps(number, readMissingState(body) === 'absent' ? '' : body, hasMarker),
   );
+  const values = typed.flatMap(({ steps }) => steps.flatMap(({ value }) => value ?? []));
+  const { names, facts, skipped } = readCluster(
+    selection,
+    typed.map(() => false),
+    values,
+  );
+  if (names.length > typed.length)
+    throw new PasteError(
+      selection.rows.at(-1)?.number ?? 1,
+      `the text mentions ${spellCount(names.length, 'acceptor')}, but lists the steps of ${spellNumber(typed.length)}. Write one line for each acceptor.`,
+    );
+  const ballots = selection.rows.flatMap(({ number }, at) =>
+    [...(typed[at]?.steps.map(({ ballot }) => ballot) ?? []), ...(typed[at]?.asked ?? [])].map((text) => ({
+      line: number,
+      text,
+    })),
+  );
+  const numbering = numberBallots([...ballots, ...listNextBallots(facts)]);
+  const { toBallot, formatBallot } = numbering;
   const rows = typed.map(({ steps }) =>
     steps.map(({ ballot, value }) => ({ ballot: toBallot(ballot), ...(value !== undefined && { value }) })),
   );
+  checkNextBallots(facts, rows.flat(), numbering);
   const account = describeReading(
-    `${spellCount(rows.flat().length, 'step')} of ${spellCount(rows.length, 'acceptor')}`,
-    {
-      ...selection,
-      skipped: [...selection.skipped, ...typed.flatMap(({ skipped }) => skipped)],
-    },
+    [`Read ${spellCount(rows.flat().length, 'step')} of ${spellCount(rows.length, 'acceptor')}`],
+    numbering,
+    [...skipped, ...typed.flatMap((row) => row.skipped)],
   );
   const asked = [...new Set(typed.flatMap((row) => row.asked.map(toBallot)))];
-  return { form: 'messages', rows, asked, names: listNames(selection), formatBallot, account };
+  return { form: 'messages', rows, asked, names, formatBallot, account };
 }
 
-function checkAcceptors({ rows, skipped }: AcceptorSelection): void {
+/** Returns the names of all acceptors, including those that only a remark counts. */
+function readCluster(
+  { rows, remarks }: AcceptorSelection,
+  isUnknown: readonly boolean[],
+  values: readonly string[],
+): { names: string[]; facts: Fact[]; skipped: string[] } {
+  const listed = rows.map(({ name }, at) =>
+    shortenMiddle(/^\d*$/.test(name) ? `A${name || at + 1}` : name, NAME_CHARS_MAX),
+  );
+  const read = readRemarks(remarks, listed, PAXOS_GRAMMAR, values);
+  const { names, facts } = completeCluster(listed, read.facts, {
+    noun: 'acceptor',
+    prefix: 'A',
+    sizeMax: ACCEPTORS_MAX,
+  });
+  const hasSize = read.facts.some(({ kind }) => kind === 'size' || kind === 'member');
+  const replies = rows
+    .filter(({ verb }) => /repl|respon|answer/.test(verb))
+    .map(({ number, name, verb, body }) => ({ number, text: `${name} ${verb}${body}` }))
+    .map((source) => ({ kind: 'reply', value: '', nodes: [], source }));
+  checkFacts(
+    [...facts, ...replies],
+    names.map((_, at) => isUnknown[at] ?? true),
+    hasSize,
+  );
+  // A known acceptor counts whether or not it is down.
+  const down = facts.filter(
+    ({ kind, nodes }) => kind === 'absent' && nodes.some((node) => isUnknown[node] === false),
+  );
+  return { names, facts, skipped: [...read.skipped, ...down.map(({ source }) => source.text)] };
+}
+
+function checkAcceptors({ rows }: AcceptorSelection): void {
   const tooMany = rows[ACCEPTORS_MAX];
   if (tooMany)
     throw new PasteError(
@@ -92,42 +203,40 @@ function checkAcceptors({ rows, skipped }: AcceptorSelection): void {
       twice.number,
       `${quote(twice.name)} appears a second time. Write one line for each acceptor.`,
     );
-  // The number of acceptors decides what a majority is.
-  for (let size = ACCEPTORS_MAX; size > rows.length && rows.length > 0; size--)
-    if (
-      new RegExp(`\\b(?:${size}|${spellNumber(size)}) (?:paxos )?(?:acceptors|servers|nodes)`, 'i').test(
-        skipped.join(),
-      )
-    )
-      throw new PasteError(
-        rows.at(-1)?.number ?? 1,
-        `the text mentions ${spellCount(size, 'acceptor')}, but lists ${spellNumber(rows.length)}. Write one line for each acceptor.`,
-      );
 }
 
-/** Numbers the ballots in their order, so that two have consecutive numbers only if no ballot fits between them. */
-function numberBallots(typed: readonly (string | null | undefined)[]): {
-  toBallot: (text: string) => Ballot;
-  formatBallot: (ballot: Ballot) => string;
-} {
-  if (!typed.some((text) => text?.includes('.'))) return { toBallot: Number, formatBallot: String };
-  return {
-    toBallot(text) {
-      const [round = 0, proposer = 0] = text.split('.').map(Number);
-      return round * PROPOSERS_PER_ROUND + proposer;
-    },
-    formatBallot: (ballot) => `${Math.floor(ballot / PROPOSERS_PER_ROUND)}.${ballot % PROPOSERS_PER_ROUND}`,
-  };
+/** In `promise (2, A)`, the pair may be a ballot and its value, unless the accepted ballots are pairs too. */
+function checkPairs(ballots: readonly TypedBallot[], accepted: readonly string[]): void {
+  const pair = ballots.find(({ text }) => /^\(\d+,(?:\d+|\p{L})\)$/u.test(text));
+  if (pair && accepted.length === 0)
+    throw new PasteError(
+      pair.line,
+      `${quoteWhole(pair.text)} may be a promised ballot or an accepted proposal. Write a ballot as in “promised 2.1”, and a proposal as in “accepted (2, x)”.`,
+    );
 }
 
-function listNames({ rows }: AcceptorSelection): string[] {
-  return rows.map(({ name }, at) =>
-    shortenMiddle(/^\d*$/.test(name) ? `A${name || at + 1}` : name, NAME_CHARS_MAX),
+function listNextBallots(facts: readonly Fact[]): TypedBallot[] {
+  return facts.flatMap(({ kind, value, source }) =>
+    kind === 'nextBallot' ? { line: source.number, text: value } : [],
   );
 }
 
-function describeReading(what: string, { rows, skipped }: AcceptorSelection): string {
-  const unread = describeSkipped(skipped);
-  if (rows.length === 0) return unread && `No acceptor was found. ${unread}`;
-  return `Read ${what}. ${unread}`.trim();
+/** The answer is for a proposer that no acceptor rejects. */
+function checkNextBallots(
+  facts: readonly Fact[],
+  steps: readonly Step[],
+  { toBallot }: BallotNumbering,
+): void {
+  for (const fact of facts.filter(({ kind }) => kind === 'nextBallot'))
+    if (steps.some(({ ballot, value }) => ballot + Number(value !== undefined) > toBallot(fact.value)))
+      refuseFact(fact, 'is not about a new, highest ballot, and the lab answers only for such a ballot.');
+}
+
+function describeReading(
+  details: readonly (string | false)[],
+  { hasRounds }: BallotNumbering,
+  skipped: readonly string[],
+): string {
+  const all = [...details, hasRounds && 'with each ballot as a round and then a proposer'];
+  return `${all.filter(Boolean).join(', ')}. ${describeSkipped(skipped)}`.trim();
 }

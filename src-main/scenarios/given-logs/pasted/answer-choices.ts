@@ -1,6 +1,6 @@
 /** Finds the answer choices of a question, such as `a) 1` or `D. None`, which look like logs. */
-import { hasOnlyEntries, type Row } from './rows.ts';
-import { getNamePattern, HEADING, ROLE_NAME, VARIABLE } from './words.ts';
+import { hasOnlyEntries, isKnownText, isMarkedEmpty, type Row } from './rows.ts';
+import { getNamePattern, ROLE_NAME } from './words.ts';
 
 /** The start of an item of a list, unless the item then names a node, as `1. S1: 1 2` does. */
 const MARKER = /^[\s*•☐□○-]*\(?([a-z\d]|i[iv]|iii)[.)]\s+(?![([]\d|\p{L}+ ?\d+:)\S/iu;
@@ -9,7 +9,10 @@ const LETTER = /^\(?([a-z])\)?$/i;
 export function listAnswerChoices(rows: readonly Row[]): Row[] {
   // Below a leader, the items of a list are its followers.
   const logs = rows.filter(
-    (row) => hasOnlyEntries(row) && ![HEADING, VARIABLE, ROLE_NAME].some((words) => words.test(row.name)),
+    (row) =>
+      (hasOnlyEntries(row) || row.lacksLog || (row.hasColon && isMarkedEmpty(row))) &&
+      !isKnownText(row) &&
+      !ROLE_NAME.test(row.name),
   );
   return [...listBesideNumberedNodes(rows, logs), ...listBelowLogs(rows, logs)];
 }
@@ -17,7 +20,7 @@ export function listAnswerChoices(rows: readonly Row[]): Row[] {
 /** Above or below the logs of `S1` and `S2`, letters are not names of nodes. A single `L` may be the leader. */
 function listBesideNumberedNodes(rows: readonly Row[], logs: readonly Row[]): Row[] {
   const nodes = logs.filter((row) => getNamePattern(row.name).includes('#') && !MARKER.test(row.text));
-  if (nodes.length < 2) return [];
+  if (nodes.length < 2 || nodes.every(isMarkedEmpty)) return [];
   const outside = rows.filter(
     ({ number }) =>
       nodes.every((node) => node.number < number) || nodes.every((node) => node.number > number),

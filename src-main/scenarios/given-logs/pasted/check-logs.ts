@@ -1,8 +1,10 @@
 /** Refuses a selection of rows that does not look like one log for each node of one cluster. */
 import { PasteError } from './lines.ts';
+import { RAFT_GRAMMAR } from './read-nodes.ts';
 import { hasOnlyEntries, type Row } from './rows.ts';
+import { splitLabel } from './row-remarks.ts';
 import { describeUnclearName, type Selection } from './select-logs.ts';
-import { getNamePattern, NOT_ONE_NODE, NUMBERED_NAME, ROLE_NAME } from './words.ts';
+import { getNamePattern, NOT_ONE_NODE, ROLE_NAME } from './words.ts';
 
 const ONE_LINE_EACH = 'Write one line for each node, with its whole log.';
 /** Several logs can have one of these names. */
@@ -13,22 +15,6 @@ export function checkLogs(selection: Selection): void {
     const problem = findLogProblem(row, selection);
     if (problem !== undefined) throw new PasteError(row.number, problem);
   }
-  for (const { number, text } of selection.skipped) {
-    const name = readLeadingName(text);
-    const series = name
-      ? selection.logs.filter((row) => isSameSeries(readLeadingName(row.name) ?? row.name, name))
-      : [];
-    if (name && series.length > 0 && !series.some((row) => row.name.startsWith(name)))
-      throw new PasteError(
-        number,
-        `“${name}” has no log. Write its terms, or “${name}: []” if its log is empty.`,
-      );
-  }
-}
-
-/** Returns the `S3` of "S3 has crashed". */
-function readLeadingName(text: string): string | undefined {
-  return NUMBERED_NAME.exec(text.trim())?.[0] ?? /^\s*(\p{L}\d+)\b/u.exec(text)?.[1];
 }
 
 function findLogProblem(row: Row, selection: Selection): string | undefined {
@@ -39,10 +25,22 @@ function findLogProblem(row: Row, selection: Selection): string | undefined {
     return hasOnlyEntries(row) && logs.slice(1).some((other) => other.name !== '')
       ? 'this line has no name, unlike the other logs. Give it one, join it to its log, or delete it.'
       : undefined;
-  if (!SHARED_NAME.test(name) && logs.find((other) => other.name === name) !== row)
+  if (
+    !SHARED_NAME.test(splitLabel(name).name) &&
+    logs.find((other) => splitLabel(other.name).name === splitLabel(name).name) !== row
+  )
     return `“${name}” appears a second time. ${ONE_LINE_EACH}`;
   if (NOT_ONE_NODE.test(name.replace(/ \(.*/, ''))) return `“${name}” is not one node. ${ONE_LINE_EACH}`;
-  return mayBeAnswer(row, selection) || mayNameNode(row, logs) ? describeUnclearName(name) : undefined;
+  return isKeyword(name) || mayBeAnswer(row, selection) || mayNameNode(row, logs)
+    ? describeUnclearName(name)
+    : undefined;
+}
+
+/** A row such as `Votes: 2 1` is not a node, even beside Alice and Bob. */
+function isKeyword(name: string): boolean {
+  return (
+    RAFT_GRAMMAR.questionWords.has(name.toLowerCase()) && !SHARED_NAME.test(name) && !ROLE_NAME.test(name)
+  );
 }
 
 /** The choices below a question look like logs, but are not named like the logs above it. */

@@ -14,15 +14,30 @@ export class PasteError extends Error {
   }
 }
 
+/** Quotes the parts of the text that could change the verdict, but that no reader knows. */
+export class NotUnderstoodError extends PasteError {
+  /** @param examples Remarks that are understood, in quotation marks. */
+  constructor(parts: readonly Line[], examples: string) {
+    const quotes = [...new Set(parts.map(({ text }) => quoteWhole(text)))];
+    const [verb, it] = quotes.length === 1 ? ['was', 'it'] : ['were', 'them'];
+    super(
+      parts[0]?.number ?? 1,
+      `${listQuotes(quotes)} ${verb} not understood, and could change the answer. Delete ${it}, or use words such as ${examples}.`,
+    );
+  }
+}
+
 const PASTED_CHARS_MAX = 10_000;
 const LINE_CHARS_MAX = 2_000;
 const LINES_MAX = 200;
 const QUOTE_CHARS_MAX = 40;
+const WHOLE_QUOTE_CHARS_MAX = 160;
 const QUOTES_MAX = 4;
 
 const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
 /** Blank lines, code fences, the frame of a LaTeX table, and the brackets around all logs. */
-const DECORATION = /^\s*(?:```|~~~|\\(?:begin|end|centering|label)\b)[^`]*$|^[\s,;|{}\]]*$|^\s*\[\s*$/;
+const DECORATION =
+  /^\s*(?:(?:```|~~~)\w*|(?:\\(?:begin|end|centering|label)(?:\{[^{}]*\}|\[\w*!?\])*)+)\s*$|^[\s,;|{}\]]*$|^\s*\[\s*$/;
 /** A named list that ends with a comma continues on the next line. */
 const WRAPPED = /[:=].*\d,\s*$/;
 const RULE = /^[\s|:+=~\u2500-\u257f-]*$/;
@@ -57,9 +72,23 @@ export function checkSize<Lines extends readonly Line[]>(lines: Lines, limits: s
 export function describeSkipped(skipped: readonly string[]): string {
   const texts = [...new Set(skipped.map((text) => text.replaceAll(/^[\s#|]+|[\s|]+$/g, '')))].filter(Boolean);
   if (texts.length === 0) return '';
-  const quotes = texts.slice(0, QUOTES_MAX).map(quote);
-  const more = texts.length > QUOTES_MAX ? [pluralize(texts.length - QUOTES_MAX, 'more line')] : [];
-  return `${formatList([...quotes, ...more])} ${texts.length === 1 ? 'was' : 'were'} skipped.`;
+  return `${listQuotes(texts.map(quote))} ${texts.length === 1 ? 'was' : 'were'} skipped.`;
+}
+
+function listQuotes(quotes: readonly string[]): string {
+  const more = quotes.length > QUOTES_MAX ? [pluralize(quotes.length - QUOTES_MAX, 'more line')] : [];
+  return formatList([...quotes.slice(0, QUOTES_MAX), ...more]);
+}
+
+/** Quotes a sentence that the user must find and change. */
+export function quoteWhole(text: string): string {
+  return `“${shortenMiddle(
+    text
+      .replaceAll(/\s+/g, ' ')
+      .replace(/^[ #,]+/, '')
+      .trim(),
+    WHOLE_QUOTE_CHARS_MAX,
+  )}”`;
 }
 
 export function quote(text: string): string {

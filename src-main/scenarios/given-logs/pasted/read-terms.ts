@@ -1,7 +1,8 @@
 /** Reads the terms of the rows that are logs, and the index at which they start. */
 import { shortenMiddle } from '../../../text/words.ts';
 import { GIVEN_ENTRIES_MAX, GIVEN_TERM_MAX, type GivenLogs } from '../given-logs.ts';
-import { PasteError } from './lines.ts';
+import type { LastEntry } from '../given-nodes.ts';
+import { PasteError, quoteWhole } from './lines.ts';
 import type { Row } from './rows.ts';
 import { countsUp, NO_ENTRY } from './words.ts';
 
@@ -20,11 +21,37 @@ const BRACKETED_PAIR = /[(<[]\s*(\d+)[\s,;]+(\d+)\s*[)>\]]/g;
 const JOINED_PAIR = /(\d+)[./:@](\d+)/g;
 const ONLY_TERMS = 'Write only the term of each entry, as in “1 1 2”.';
 
-export function readTerms(rows: readonly Row[], hasIndexes: boolean): ReadTerms {
+/** Returns the only pair of each row, or undefined if a row has other entries. Such a pair can only be the last entry. */
+export function readLastEntries(
+  rows: readonly Row[],
+  isIndexFirst: boolean,
+): (LastEntry | undefined)[] | undefined {
+  const filled = rows.filter(({ words }) => words.some((word) => !NO_ENTRY.test(word)));
+  const toPairs = (row: Row): Pair[] =>
+    listPairs(/^[\s\d,|]+$/.test(row.body) ? { ...row, body: `(${row.words.join()})` } : row);
+  if (filled.length === 0 || filled.some((row) => toPairs(row).length !== 1)) return undefined;
+  return rows.map((row) => {
+    const [pair] = toPairs(row);
+    if (pair === undefined) return undefined;
+    const [index, term] = isIndexFirst ? pair : [pair[1], pair[0]];
+    return {
+      index: Number(index),
+      term: Number(index) + Number(term) === 0 ? 0 : (toTerms(row, [term])[0] ?? 0),
+    };
+  });
+}
+
+/** @param isIndexFirst The order within a pair, if a remark gives it. */
+export function readTerms(
+  rows: readonly Row[],
+  hasIndexes: boolean,
+  isIndexFirst: boolean | undefined,
+): ReadTerms {
   const filled = rows.filter(({ words }) => words.some((word) => !NO_ENTRY.test(word)));
   const pairs = rows.map(listPairs);
   const first = rows.find((_, at) => (pairs[at]?.length ?? 0) > 1);
-  if (first && filled.every((row) => listPairs(row).length > 0)) return readPairs(rows, pairs, first);
+  if (first && filled.every((row) => listPairs(row).length > 0))
+    return readPairs(rows, pairs, first, isIndexFirst);
   // A dash after every name is punctuation. After only some names, or below an index, it is a missing entry.
   const hasDash =
     !hasIndexes && filled.every(({ name, words }) => name !== '' && /^\p{Pd}+$/u.test(words[0] ?? ''));
@@ -66,16 +93,23 @@ function listPairs({ body }: Row): Pair[] {
 }
 
 /** The index is the part of each pair that counts up from the same start in every log. */
-function readPairs(rows: readonly Row[], pairs: readonly (readonly Pair[])[], longer: Row): ReadTerms {
+function readPairs(
+  rows: readonly Row[],
+  pairs: readonly (readonly Pair[])[],
+  longer: Row,
+  isIndexFirst: boolean | undefined,
+): ReadTerms {
   const [start = ['', '']] = pairs.flat();
-  const sides = ([0, 1] as const).filter((side) =>
-    pairs.every((log) => log.every((pair, at) => Number(pair[side]) === Number(start[side]) + at)),
+  const sides = ([0, 1] as const).filter(
+    (side) =>
+      isIndexFirst !== (side === 1) &&
+      pairs.every((log) => log.every((pair, at) => Number(pair[side]) === Number(start[side]) + at)),
   );
   const [side] = sides;
   if (side === undefined || (sides.length > 1 && start[0] !== start[1]))
     throw new PasteError(
       longer.number,
-      `it is not clear which number of each pair is the term. ${ONLY_TERMS}`,
+      `in ${quoteWhole(longer.body)}, it is not clear which number of each pair is the term. ${ONLY_TERMS}`,
     );
   return {
     logs: rows.map((row, at) => toTerms(row, pairs[at]?.map((pair) => pair[1 - side] ?? '') ?? [])),

@@ -1,6 +1,21 @@
 /** Splits a line into a name, entries and a remark, without deciding whether it is a log. */
 import type { Line } from './lines.ts';
-import { EMPTY_LOG, NO_ENTRY, NODE_NAME, NUMBERED_NAME, STATUS } from './words.ts';
+import {
+  DOWN,
+  EMPTY_LOG,
+  HEADING,
+  INDEX_TITLE,
+  LAST_INDEX,
+  LAST_TERM,
+  NO_ENTRY,
+  NODE_NAME,
+  NUMBERED_NAME,
+  SHORT_NAME,
+  STATUS,
+  TRAILING_REMARK,
+  UNKNOWN,
+  VARIABLE,
+} from './words.ts';
 
 export interface Row extends Line {
   /** Empty if the row has none. */
@@ -10,28 +25,44 @@ export interface Row extends Line {
   /** The text of the entries, and its words. */
   readonly body: string;
   readonly words: readonly string[];
-  /** What follows the entries, such as `(leader)`, or the whole line if it is a comment. */
+  /** Everything that is neither the name nor an entry, such as `(leader)`. */
   readonly remark: string;
+  /** True if the row is about a node, but has a question mark or only a remark in place of its entries. */
+  readonly lacksLog: boolean;
 }
 
 /** A number, or a pair of numbers such as `10.1`. */
 export const ENTRY = /^\d+(?:[./:@]\d+)?$/;
 const SEPARATORS = /[\s,;|()[\]{}<>"'“”、]+/;
 const COMMENT = /(?:(?:^|\s)(?:#(?!\d)|\/\/|%|(?:<-+|←|--) (?=[\d ]*\p{L}{3}))).*/u;
-const BRACKETED_REMARK = /(?<=[\d\]][\s|,;]*)[([]\p{L}(?!\d)[^()[\]]*[)\]][\s|,;]*$/u;
+const BRACKETED_REMARK = /(?<=[\d\]_-][\s|,;]*)[([]\p{L}(?!\d)[^()[\]]*[)\]][\s|,;.]*$/u;
+const LEADING_REMARK = /^\s*(?:\(\p{L}{2}[^()]*\)|(?:leader|follower|candidate),)(?=[\s,]*[\d[_])/iu;
+/** A line of debug output has other variables around the log. */
+const LABELLED_LOG =
+  /\b(?:log|terms|entries)["']?\s*[:=]?\s*(\[[\d\s,]*\]|(?<=[,;] log:? )(?:\d[\d ,]*|_)$)/i;
+const UNKNOWN_LOG = new RegExp(
+  String.raw`^[\s|[(]*(?:\?+|${UNKNOWN}|(?=${DOWN}))(?:[\s|\])_.]*$|(?<![\s|[(])[\])]?[\s,]+(?=\(?\p{L})|(?=${DOWN}))`,
+  'iu',
+);
+const LAST_ENTRY_NUMBER = new RegExp(
+  String.raw`(?<!(?:commit|next|match)\w* ?)(?:(?<index>${LAST_INDEX}|\bindex)|${LAST_TERM}|term)(?: is| of)?[ :=]*\d+|(?<count>\d+) entries`,
+  'giu',
+);
+const SUBJECT = new RegExp(String.raw`^\W*(\p{L}+(?: \d+)?)(?: \(.*\))?:|(?<![\p{L}\d])(${SHORT_NAME})`, 'u');
 
 /** The name before the variables in a line of debug output, as in `node=1 term=3 log=[1 3]`. */
 const DEBUG_NAME = /^\s*(?!term|commit)(\p{L}+[= ]?\d+),?\s+(?=\w+=)(?=.*\blog=\[)/iu;
 
 /** The ways in which a name ends, in the order in which they are tried. */
 const CELL_NAME = /^[\s|]*(\p{L}[^\d\t|:=[]*(?:\d+[^\d\t|:=[]*)?)(?:: *)?[\t|]/u;
-const COLON_NAME = /^(?![\s|([]*\d+[\s,|]+[^\s:=])((?:[^:=[]|(?<=\p{L})\[[^\]]*\])*?)(?::=?|=>?)/u;
+const COLON_NAME =
+  /^(?![\s|([]*\d+[\s,|]+[^\s:=])((?:[^:=[(]|\([^()]*\)|(?<=\p{L})\[[^\]]*\])*?)(?::=?|=>?)/u;
 const ARROW_NAME = /^\s*(?!T\d)(\p{L}+ ?\d?) *(?:->|→)/u;
 const LIST_NUMBER = /^\s*(\d+[.)](?=\s)|[([]\d+[)\]](?=\s+\d))/;
 const WORDS =
   /^[\s,|({"']*(?!T\d+[\s,>→-]+T\d)\p{L}[\p{L}\d_#'’-]*(?:[.)]|(?<=[ (](?:for|of|in) term) \d+| \(\p{L}[^()]*\)| (?!T\d)\p{L}[\p{L}\d'’]*)*/u;
 
-/** One line can hold several logs, as in `S1: 1 1, S2: 1` and `[[1, 1], [1]]`. */
+/** One statement can hold several logs, as in `S1, S2: 1 1` and `[[1, 1], [1]]`. */
 export function readRows(lines: readonly Line[]): Row[] {
   const isOnlyLine = lines.filter(({ text }) => /\d\W+\d/.test(text)).length === 1;
   return lines.flatMap(({ number, text }) => {
@@ -42,14 +73,15 @@ export function readRows(lines: readonly Line[]): Row[] {
     return splitLogs(plain, isOnlyLine)
       .map((part) => ({ number, text, ...readRow(part, remark.trim()) }))
       .flatMap((row) =>
-        (row.words.length > 0 ? splitNames(row.name) : [row.name]).map((name) => ({ ...row, name })),
+        (row.words.length > 0 || row.lacksLog ? splitNames(row.name) : [row.name]).map((name) => ({
+          ...row,
+          name,
+        })),
       );
   });
 }
 
 function splitLogs(text: string, isOnlyLine: boolean): string[] {
-  const named = text.split(/(?<=[\d\]):-])[\s,;/|]+(?="?\p{L}+ ?\d"?\s*[:=])/u);
-  if (named.length > 1 && named.every((part) => /^[\s{]*"?\p{L}+ ?\d"?\s*[:=]/u.test(part))) return named;
   const lists = text.replace(/^\s*(?:\w+\s*=\s*)?\[(?=\s*\[)/, '').match(/[^[\]]*\[[^[\]]*\]/g) ?? [];
   const [first = '', ...others] = lists;
   const isEachNamed = others.every((list) => /^[\s,;]*["']?\p{L}[\p{L}\d ]*["']?\s*[:=]/u.test(list));
@@ -69,21 +101,69 @@ function splitNames(name: string): string[] {
 }
 
 function readRow(text: string, comment: string): Omit<Row, keyof Line> {
+  const join = (...parts: string[]): string =>
+    [...parts, comment]
+      .map((part) => part.replaceAll('|', '').trim())
+      .filter(Boolean)
+      .join(' ');
+  const withoutLog = { hasColon: true, body: '', words: [], lacksLog: true };
+  const subject = findSubjectOfLastEntry(text);
+  if (subject !== undefined)
+    return { ...withoutLog, name: subject, remark: join(text.replace(`${subject}:`, '')) };
   const { label, hasColon, rest } = splitName(text.replace(EMPTY_LOG, '_'));
-  const [remark = ''] = BRACKETED_REMARK.exec(rest) ?? (/\d/.test(rest) ? STATUS.exec(rest) : null) ?? [];
-  // A line of debug output has other variables around the log.
-  const [, listed] = /\b(?:log|terms|entries)["']?\s*[:=]?\s*(\[[\d\s,]*\])/i.exec(rest) ?? [];
-  const body = (listed ?? rest.slice(0, rest.length - remark.length))
-    .replaceAll(/(?<=\d)\.(?:0\b|\s*$)|(?<=^|[\s,|[(])T(?=\d+\b)/gi, '')
+  const name = cleanName(label);
+  const [unknown] = hasColon || name === '' || NODE_NAME.test(name) ? (UNKNOWN_LOG.exec(rest) ?? []) : [];
+  if (unknown !== undefined)
+    return { ...withoutLog, name, remark: join(rest.replace(/^[\s|]*(?:\?+|[[(]\?+[\])])|_/, '')) };
+  const [before, entries, after] = splitEntries(rest, hasColon);
+  const body = entries
+    .replaceAll(/(?<=\d)\.(?:0\b|\s*$)|(?<=[\])-])\.\s*$|(?<=^|[\s,|[(])T(?=\d+\b)/gi, '')
     .replaceAll(/(?<=\d),? (?:and|und|et|->|→) (?=\d)/g, (word) => (/[>→]/.test(word) ? ' ' : ', '));
   const words = body.split(SEPARATORS).filter(Boolean);
   return {
-    name: cleanName(label),
+    name,
     hasColon,
     body,
     words: words.length === 0 && /[[({]\s*[\])}]/.test(body) ? ['_'] : words,
-    remark: remark.replaceAll('|', '').trim() || comment,
+    remark: join(before, after),
+    lacksLog: false,
   };
+}
+
+/** Returns the node of a statement such as `A: last index 6, last term 2`, which has no entries. */
+function findSubjectOfLastEntry(text: string): string | undefined {
+  const numbers = [...text.matchAll(LAST_ENTRY_NUMBER)].map(
+    ({ groups }) => groups?.['index'] ?? groups?.['count'],
+  );
+  const [, label, inner] = SUBJECT.exec(text) ?? [];
+  const subject = label ?? inner;
+  if (subject === undefined || !numbers.some(Boolean) || numbers.every(Boolean) || text.includes('?'))
+    return undefined;
+  const rest = text
+    .replace(subject, '')
+    .replaceAll(LAST_ENTRY_NUMBER, '')
+    .replaceAll(/commit\D*\d+/gi, '');
+  return /\d|\[\s*\]/.test(rest) ? undefined : subject;
+}
+
+/** Returns the text before the entries, the entries, and the text after them. */
+function splitEntries(text: string, hasColon: boolean): [string, string, string] {
+  const labelled = LABELLED_LOG.exec(text);
+  if (labelled)
+    return [
+      text.slice(0, labelled.index),
+      labelled[1] ?? '',
+      text.slice(labelled.index + labelled[0].length),
+    ];
+  const [before = ''] = LEADING_REMARK.exec(text) ?? [];
+  const rest = text.slice(before.length);
+  const ends = [
+    BRACKETED_REMARK,
+    ...(/\d/.test(rest) ? [STATUS] : []),
+    ...(hasColon ? [TRAILING_REMARK] : []),
+  ];
+  const end = Math.min(...ends.map((pattern) => pattern.exec(rest)?.index ?? rest.length));
+  return [before, rest.slice(0, end), rest.slice(end)];
 }
 
 function splitName(text: string): { label: string; hasColon: boolean; rest: string } {
@@ -118,4 +198,17 @@ export function hasOnlyEntries({ words }: Row): boolean {
 /** True if the row says that it has no entries, as `-` and `[]` do. */
 export function isMarkedEmpty({ words }: Row): boolean {
   return words.length > 0 && words.every((word) => NO_ENTRY.test(word));
+}
+
+/** True if the name is that of a heading or a variable, and not that of a node. */
+export function isKnownText(row: Row): boolean {
+  const { name } = row;
+  // Q starts a question, unless a log follows.
+  if (
+    /^q\d*(?: \(.*\))?$/i.test(name) &&
+    row.hasColon &&
+    (hasOnlyEntries(row) || isMarkedEmpty(row) || row.lacksLog)
+  )
+    return false;
+  return HEADING.test(name) || VARIABLE.test(name) || INDEX_TITLE.test(name);
 }

@@ -1,11 +1,10 @@
 /** Decides for each row whether it is a log, the indexes of the entries, or text. */
 import { listAnswerChoices } from './answer-choices.ts';
 import { PasteError } from './lines.ts';
-import { ENTRY, hasOnlyEntries, isMarkedEmpty, type Row } from './rows.ts';
+import { ENTRY, hasOnlyEntries, isKnownText, isMarkedEmpty, type Row } from './rows.ts';
 import {
   countsUp,
   getNamePattern,
-  HEADING,
   INDEX_TITLE,
   isNodeName,
   LOG_TITLE,
@@ -19,7 +18,12 @@ export interface Selection {
   readonly logs: readonly Row[];
   readonly indexes: readonly Row[];
   readonly skipped: readonly Row[];
+  /** The skipped rows that are the choices of an answer. */
+  readonly choices: readonly Row[];
 }
+
+/** As in `S1 has term 3`, whose number is not an entry. */
+const STATEMENT_ON_VARIABLE = /\S (?:(?:current ?)?term|commit ?index)(?: is| of)?$/i;
 
 export function selectLogs(pasted: readonly Row[]): Selection {
   const rows = joinNamesAndEntries(joinSingleCells(moveNumbersIntoNames(pasted)));
@@ -28,7 +32,7 @@ export function selectLogs(pasted: readonly Row[]): Selection {
   const choices = listAnswerChoices(others);
   const candidates = others.filter((row) => !choices.includes(row));
   const logs = candidates.filter((row) => isLog(row, candidates));
-  return { logs, indexes, skipped: others.filter((row) => !logs.includes(row)) };
+  return { logs, indexes, choices, skipped: others.filter((row) => !logs.includes(row)) };
 }
 
 /** In "Follower 1 5 8" and "Follower 2 5 6", the first numbers count the followers. */
@@ -65,24 +69,28 @@ function joinNamesAndEntries(rows: readonly Row[]): Row[] {
     const end = below.findIndex(
       ({ name }) => ![LOG_TITLE, INDEX_TITLE, VARIABLE].some((one) => one.test(name)),
     );
-    const titled = below.slice(0, end < 0 ? undefined : end).filter(({ name }) => LOG_TITLE.test(name));
+    const block = below.slice(0, end < 0 ? undefined : end);
+    const titled = block.filter(({ name }) => LOG_TITLE.test(name));
     const entries =
       titled.find(({ name }) => !/^term$/i.test(name)) ??
       titled[0] ??
       (below[0]?.name === '' ? below[0] : undefined);
     if (entries === undefined || entries.words.length === 0 || !joined.includes(entries)) continue;
-    joined.splice(joined.indexOf(row), 1, { ...entries, name: row.name, hasColon: true });
-    joined.splice(joined.indexOf(entries), 1);
-    // Beside a log, "term" is the current term.
-    for (const other of titled.filter((one) => one !== entries))
-      joined.splice(joined.indexOf(other), 1, { ...other, name: 'currentTerm' });
+    const variables = block.filter(
+      (one) => one !== entries && !INDEX_TITLE.test(one.name) && joined.includes(one),
+    );
+    const remark = [row.remark, entries.remark, ...variables.map(({ text }) => text.trim())]
+      .filter(Boolean)
+      .join(', ');
+    joined.splice(joined.indexOf(row), 1, { ...entries, name: row.name, hasColon: true, remark });
+    for (const other of [entries, ...variables]) joined.splice(joined.indexOf(other), 1);
   }
   return joined;
 }
 
 /** True for a name without entries, in a text whose other names have none beside them either. */
 function isBareName(row: Row, rows: readonly Row[]): boolean {
-  if (row.name === '' || row.words.length > 0 || isKnownText(row)) return false;
+  if (row.name === '' || row.words.length > 0 || row.lacksLog || isKnownText(row)) return false;
   const series = listSeries(row, rows);
   return !series.some(hasOnlyEntries) && (series.length > 0 || isNodeName(row.name));
 }
@@ -111,8 +119,11 @@ function isRowOfIndexes(row: Row, rows: readonly Row[]): boolean {
 
 function isLog(row: Row, rows: readonly Row[]): boolean {
   const { name, words, hasColon } = row;
-  if (VARIABLE.test(name)) return false;
-  const hasSeries = listSeries(row, rows).some((one) => hasOnlyEntries(one) || isMarkedEmpty(one));
+  if (VARIABLE.test(name) || (STATEMENT_ON_VARIABLE.test(name) && !ROLE_NAME.test(name))) return false;
+  if (row.lacksLog) return !isKnownText(row);
+  const hasSeries = listSeries(row, rows).some(
+    (one) => hasOnlyEntries(one) || isMarkedEmpty(one) || one.lacksLog,
+  );
   const isNamedLikeLog = !isKnownText(row) && (hasSeries || ROLE_NAME.test(name));
   const isNode = isNamedLikeLog || (!isKnownText(row) && isNodeName(name));
   const others = listOtherLogs(row, rows);
@@ -136,8 +147,7 @@ function isOddlyNamedLog(row: Row, others: readonly Row[]): boolean {
   const isBesideSeries = others.some(
     (other) => /[#@]/.test(getNamePattern(other.name)) && listSeries(other, others).length > 0,
   );
-  const isLikeLog = hasColon && isWord && !isSingle && !countsUp(words) && !LOG_TITLE.test(name);
-  if (isBesideSeries && !isLikeLog) throw new PasteError(row.number, describeUnclearName(name));
+  if (isBesideSeries) throw new PasteError(row.number, describeUnclearName(name));
   return true;
 }
 
@@ -172,8 +182,4 @@ function listSeries(row: Row, rows: readonly Row[]): Row[] {
 /** Returns the other rows that are probably logs with entries. */
 function listOtherLogs(row: Row, rows: readonly Row[]): Row[] {
   return rows.filter((other) => other !== row && hasOnlyEntries(other) && !isKnownText(other));
-}
-
-function isKnownText({ name }: Row): boolean {
-  return HEADING.test(name) || VARIABLE.test(name) || INDEX_TITLE.test(name);
 }

@@ -1,6 +1,7 @@
 /** Rewrites a table that has a header as one line for each log, in the form `name: entries`. */
 import { PasteError, type Line } from './lines.ts';
-import { countsUp, INDEX_TITLE, isNodeName, LOG_TITLE, NAME_TITLE, VARIABLE } from './words.ts';
+import { readLastEntryTable } from './last-entry-table.ts';
+import { countsUp, INDEX_TITLE, isNodeName, LOG_TITLE, NAME_TITLE, NO_ENTRY, VARIABLE } from './words.ts';
 
 /** In a table with one of the first four borders, an empty cell keeps its place. */
 const BORDERS = [/\|/, /\t/, /;/, /,/, / {2,}/, / +/];
@@ -13,16 +14,26 @@ interface Table {
   readonly isExact: boolean;
 }
 
-/** Lines that are not part of such a table stay as they are. */
-export function flattenTables(lines: readonly Line[]): Line[] {
-  const flat: Line[] = [];
+/** Lines that are not part of such a table stay as they are. `titles` are those that only say where names, indexes and logs are. */
+export function flattenTables(lines: readonly Line[]): { lines: Line[]; titles: string[] } {
+  const flat = { lines: [] as Line[], titles: [] as string[] };
   for (let at = 0; at < lines.length; at++) {
-    const table = findTable(lines, at);
+    const ends = readLastEntryTable(lines.slice(at));
+    const table = ends ? undefined : findTable(lines, at);
     const logs = table && (readLogsFromColumns(table) ?? readLogsFromRows(table));
-    flat.push(...(logs ?? lines.slice(at, at + 1)));
-    if (logs) at += table.rows.length;
+    flat.lines.push(...(ends?.lines ?? logs ?? lines.slice(at, at + 1)));
+    if (logs) flat.titles.push(...table.titles.filter((title, column) => isKnownTitle(title, column)));
+    at += ends?.rowCount ?? (logs ? table.rows.length : 0);
   }
   return flat;
+}
+
+/** The corner and the titles of indexes can be one word of any language. */
+function isKnownTitle(title: string, column: number): boolean {
+  return (
+    [NAME_TITLE, INDEX_TITLE, VARIABLE].some((one) => one.test(title)) ||
+    (column === 0 ? /^\p{L}+$/u : /^\p{L}* ?\d+$/u).test(title)
+  );
 }
 
 /** Returns the table that would have this line as its header. */
@@ -92,7 +103,7 @@ function readLogsFromColumns({ header, titles, rows, isExact }: Table): Line[] |
   ];
 }
 
-/** Reads a table that has one row for each node, and leaves out the columns that are not a part of the log. */
+/** Reads a table that has one row for each node, and turns the columns that are not a part of the log into a remark. */
 function readLogsFromRows(table: Table): Line[] | undefined {
   const { header, titles, rows, isExact } = table;
   const [corner = ''] = titles;
@@ -103,23 +114,26 @@ function readLogsFromRows(table: Table): Line[] | undefined {
     hasOnlyWordsAboveNames(table);
   // "Server 1 2 3" is a log if there is also a "Server 2".
   const isLog = !isExact && rows.some(({ cells: [name, next = ''] }) => name === corner && /^\d/.test(next));
-  if (!isHeader || isLog) return undefined;
-  const { from, to, indexes, wordTitles } = findLogColumns(table);
+  const isSentence = !isExact && /\b(?:is|are|was|has|have)\b/.test(header.text);
+  if (!isHeader || isLog || isSentence) return undefined;
+  const { from, to, indexes } = findLogColumns(table);
   const hasUntitled = rows.some(({ cells }) =>
     cells.slice(1, from).some((cell, at) => cell && !titles[at + 1]),
   );
   if (from < 0 || hasUntitled) return undefined;
-  // The titles become a comment, so that the user sees which columns were skipped.
-  const skipped = indexes.length > 0 ? wordTitles : titles.filter(Boolean);
-  const head = [
-    ...(indexes.length > 0 ? [joinCells('index', indexes)] : []),
-    ...(skipped.length > 0 ? [`# ${skipped.join(' | ')}`] : []),
-  ].map((text) => ({ ...header, text }));
+  const head = indexes.length > 0 ? [{ ...header, text: joinCells('index', indexes) }] : [];
   const isNumbered = NAME_TITLE.test(corner) && countsUp(rows.map(({ cells }) => cells[0] ?? ''));
   const logs = rows.map(({ number, text, cells }): Line => {
     const [name = ''] = cells;
     const hasName = isExact ? isOnlyName(name) : isNumbered || from > 1;
-    return { number, text: hasName ? joinCells(name.replace(/:$/, ''), cells.slice(from, to)) : text };
+    if (!hasName) return { number, text };
+    const others = cells.flatMap((cell, at) =>
+      at === 0 || (at >= from && at < (to ?? Infinity)) || cell === '' || NO_ENTRY.test(cell)
+        ? []
+        : `${titles[at] ?? ''} ${cell}`,
+    );
+    const remark = others.length > 0 ? ` # ${others.join(', ')}` : '';
+    return { number, text: `${joinCells(name.replace(/:$/, ''), cells.slice(from, to))}${remark}` };
   });
   return [...head, ...logs];
 }
@@ -144,8 +158,6 @@ function findLogColumns({ header, titles, isExact }: Table): {
   from: number;
   to: number | undefined;
   indexes: readonly string[];
-  /** The titles after the corner that are not indexes. */
-  wordTitles: readonly string[];
 } {
   const numbers = titles.map((title) => /^\D*(\d+)\D*$/.exec(title)?.[1] ?? '').with(0, '');
   const indexes = numbers.filter(Boolean);
@@ -167,7 +179,7 @@ function findLogColumns({ header, titles, isExact }: Table): {
       header.number,
       'it is not clear which columns hold the logs. Write one log per line, with only the term of each entry.',
     );
-  return { from: hasOtherColumns && !isClear ? -1 : from, to, indexes, wordTitles };
+  return { from: hasOtherColumns && !isClear ? -1 : from, to, indexes };
 }
 
 function joinCells(name: string, cells: readonly string[]): string {

@@ -7,6 +7,23 @@ const NODE = 'server|node|peer|replica';
 const ROLE = 'leader|follower|candidate|primary|backup|master';
 const INDEX = '(?:(?:log|entry)[ _]?)?(?:[ií]nd(?:ex|ice|ek)\\p{L}*|idx|slot|pos(?:ition)?|#|索引|индекс)';
 
+export const NODE_TITLE = '(?:[Aa]cceptor|[Ss]erver|[Nn]ode|[Rr]eplica|[Pp]eer|[Pp]rocess|[Pp]riest)';
+/** The source of a pattern for a name inside other text, such as `A1`, `B` or `Server 2`. */
+export const SHORT_NAME = String.raw`(?:${NODE_TITLE} ?#?(?:\d+|\p{Lu}\d*|\p{L}\d+| \p{L})|\p{L}{1,3}_?\d+|\p{Lu})(?![\p{L}\d])`;
+export const LIST_MARKER = /^\(?(?:[a-z]|\d+|[ivx]+)[.)]\s+/i;
+
+const NUMBER_WORDS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+/** The sources of patterns for the phrases of remarks. */
+export const COUNT = String.raw`\d+|${NUMBER_WORDS.join('|')}`;
+export const DOWN =
+  '(?:(?:goes|went|gone) )?(?:down|offline)|crash(?:e[sd])?|fail(?:s|ed)|dead|die[sd]|unreachable|unavailable';
+export const UP = 'alive|online|healthy';
+export const UNKNOWN =
+  'unknown|not (?:known|shown|given)|(?:know nothing|nothing is known|no information) about';
+export const LAST_INDEX =
+  '(?:last[ _]?(?:log[ _]?|entry )?(?:index|idx)|index of (?:the )?last entry|(?:log )?length)';
+export const LAST_TERM = '(?:last[ _]?(?:log[ _]?|entry )?term|term of (?:the )?last entry)';
+
 /** The number after one of these words belongs to the name, and is not an entry. */
 export const NUMBERED_NAME = new RegExp(`^(?:${NODE}) ?#?\\d+\\b`, 'i');
 /** A name that belongs to a log whatever the other logs are called. */
@@ -25,7 +42,13 @@ export const NOT_ONE_NODE = new RegExp(
   'i',
 );
 /** What may follow the entries of a log without brackets around it. */
-export const STATUS = new RegExp(`\\s(?:${ROLE}|crashed|down|${INDEX})\\s*$`, 'iu');
+export const STATUS = new RegExp(`\\s(?:${ROLE}|${DOWN}|${INDEX})\\s*$`, 'iu');
+
+/** After a name with a colon, a remark starts at the first of these words. */
+export const TRAILING_REMARK = new RegExp(
+  String.raw`(?<=[\d\]_])(?:[\s,;|]| \p{Pd})+(?:${ROLE}|${DOWN}|${UP}|current|term|commit|last|voted|role|state|is|has|and (?:is|has)).*`,
+  'iu',
+);
 
 export const INDEX_TITLE = new RegExp(`^${INDEX}$`, 'iu');
 export const LOG_TITLE = /^(?:(?:raft|log|entry) )?(?:logs?|entries|terms?)(?: \(.*\))?$/i;
@@ -47,6 +70,11 @@ export const NO_ENTRY = /^(?:\p{Pd}+|_+|[.·∅Ø]|nan|null|nil|none)$/iu;
 /** Says at the end of a line that the log is empty. */
 export const EMPTY_LOG =
   /(?<!\p{L})[(<[]?(?:empty(?: log)?|no entries|none|leer|vide|vac[ií]o|空)[)>\]]?\.?[\s|,;]*$/iu;
+
+/** Parses a match of `COUNT`. */
+export function parseCount(text: string): number {
+  return NUMBER_WORDS.indexOf(text.toLowerCase()) + 1 || Number(text);
+}
 
 export function isNodeName(name: string): boolean {
   return NODE_NAME.test(name) || ROLE_NAME.test(name);

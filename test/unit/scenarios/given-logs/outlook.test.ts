@@ -1,19 +1,24 @@
 /** Tests the answers about winners and safe entries. `safe-entries.nightly.test.ts` compares them with brute force. */
 import { expect, it } from 'vitest';
+import { answerLogs } from '../../../../src-main/scenarios/given-logs/answer-logs.ts';
 import {
-  describeAssumptions,
   describeSafeEntries,
   describeVoters,
 } from '../../../../src-main/scenarios/given-logs/describe-outlook.ts';
 import { findOutlook } from '../../../../src-main/scenarios/given-logs/find-outlook.ts';
 import { CLUSTER_LABELS } from '../../../../src-main/scenarios/given-logs/given-logs.ts';
+import { getLastEntry } from '../../../../src-main/scenarios/given-logs/given-nodes.ts';
 import { FIGURE_7, logsOf } from './raft-model.ts';
 
 it('lets the top log, a, c and d of Figure 7 win, and calls indexes 1 to 9 safe', () => {
-  const labels = { names: ['top', 'a', 'b', 'c', 'd', 'e', 'f'], firstIndex: 1 };
+  const labels = {
+    names: ['top', 'a', 'b', 'c', 'd', 'e', 'f'],
+    firstIndex: 1,
+    nodes: FIGURE_7.map((log) => ({ log, last: getLastEntry(log) })),
+  };
   const outlook = findOutlook(FIGURE_7);
   expect(labels.names.filter((_, node) => outlook.candidates[node]!.canWin)).toEqual(['top', 'a', 'c', 'd']);
-  expect([1, 2, 4, 6].map((node) => describeVoters(outlook, node, labels))).toEqual([
+  expect([1, 2, 4, 6].map((node) => describeVoters(outlook.candidates[node]!, node, labels))).toEqual([
     'It can get the votes of b, e, f and its own.',
     'It can get only the votes of f and its own.',
     'It can get all seven votes.',
@@ -22,7 +27,9 @@ it('lets the top log, a, c and d of Figure 7 win, and calls indexes 1 to 9 safe'
   expect(describeSafeEntries(outlook, labels)).toBe(
     'In a cluster of seven, indexes 1 to 9 are safe to apply. a can win, and overwrite index 10 of top, c and d with a new entry. The conflicting entries of e and f are not safe: any winner would overwrite them.',
   );
-  expect(describeAssumptions(outlook)).toMatch(/^A winner needs four of seven votes\. The answers assume/);
+  expect(answerLogs(labels, { verdict: 'possible', history: [] }).assumptions).toMatch(
+    /^A winner needs four of seven votes\. The answers assume/,
+  );
 });
 
 it.each([

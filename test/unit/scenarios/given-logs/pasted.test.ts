@@ -11,10 +11,10 @@ import { generatePossibleLogs } from './raft-model.ts';
 
 type Logs = readonly (readonly number[])[];
 
-function read(text: string): PastedLogs {
+function read(text: string): PastedLogs & { logs: (readonly number[] | undefined)[] } {
   const pasted = parsePastedLogs(text);
   if ('problem' in pasted) throw new Error(`${JSON.stringify(text)}: ${pasted.problem}`);
-  return pasted;
+  return { ...pasted, logs: pasted.nodes.map(({ log }) => log) };
 }
 
 /** Asserts the reading, and that empty logs can be added to the text. */
@@ -37,7 +37,7 @@ it.each([
   '(a) 3\n(b) 3 3 4\nc) 3 3 15',
   'Server 1 3\nServer 2: 3 3 4\nnode 3 = (3; 3; 15)',
   '1: 3\n2. 3 3 4\n3) 3 3 15',
-  'leader for this term 3\nS2 (follower): 3 3 4\n- S3 3\u00a03\u00a0１５ # the longest',
+  'leader for this term 3\nS2 (follower): 3 3 4\n- S3 3\u00a03\u00a0１５ # a follower',
   '| Log index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 3 | - | - |\n| S2 | 3 | 3 | 4 |\n| S3 | 3 | 3 | 15 |',
   'logs: { n1: [3], n2: [3, 3, 4], n3: [3, 3, 15] }',
   'logs:\n  n3: [3, 3, 15]\n  n1: [3]\n  n2: [3, 3, 4]',
@@ -47,9 +47,9 @@ it.each([
   '```text\n3\n3 3 4\n3 3 15\n```',
   'Question 4\n3\n3 3 4\n3 3 15',
   'Aufgabe 4\nS1: 3\nS2: 3 3 4\nS3: 3 3 15',
-  'Problem 2 (10 points)\nThe leader of term 15 has crashed.\nS1: 3\nS2: 3 3 4\nS3: 3 3 15\na) Are entries 1, 2 safe?\n7 of 12',
-  '3 servers have these logs:\nA: 3\nB: 3 3 4\nC: 3 3 15\nC is the leader.',
-  'S1 (term 3): 3\nS2 (term 4): 3 3 4  <- 1 stale entry\nS3 3 3 15 (leader)\ncommitIndex: 2\nnextIndex: 2 3 4',
+  'Problem 2 (10 points)\nS3 has crashed.\nS1: 3\nS2: 3 3 4\nS3: 3 3 15\na) Are entries 1, 2 safe?\n7 of 12',
+  'The servers have these logs:\nA: 3\nB: 3 3 4\nC: 3 3 15\nC is the leader.',
+  'S1 (term 3): 3\nS2 (term 4): 3 3 4  <- down\nS3 3 3 15 (leader)\ncommitIndex: 2',
   'leader for term 16  3\n(a) 3 3 4\n(b) 3 3 15',
   'Leader 3\nFollower 1 3 3 4\nFollower 2 3 3 15',
   'Follower 3\nFollower 3 3 4\nLeader 3 3 15',
@@ -120,7 +120,7 @@ describe('generated logs', () => {
     [
       'as a German spreadsheet with another column',
       (logs) =>
-        `sep=;\nKnoten;Aktueller Term;${indexes(logs)
+        `sep=;\nKnoten;Term;${indexes(logs)
           .map((index) => `Eintrag ${index}`)
           .join(';')}\n${lines(logs, (log, n) => [`K${n}`, 20, ...cells(logs, log)].join(';'))}`,
     ],
@@ -156,9 +156,9 @@ it('keeps names, and reads empty logs', () => {
     logs: [[], [], [], [], [], [], [1]],
     names: ['S1', '(b)', '', '', 'S5', '', 'Server 7'],
   });
-  expectLogs('Example:\nAlice: 1 2\nBob:\nCarol: 1\nThe second log is empty', [[1, 2], [], [1]]);
+  expectLogs('Example:\nAlice: 1 2\nBob:\nCarol: 1', [[1, 2], [], [1]]);
   expect(read('Follower: 1\nFollower: 1\n3) 1').names).toEqual(['', '', 'Node 3']);
-  expect(read(' \n')).toEqual({ logs: [], names: [], firstIndex: 1, account: '' });
+  expect(read(' \n')).toEqual({ logs: [], nodes: [], names: [], firstIndex: 1, account: '' });
 });
 
 it('reads the names in sentences and in debug output', () => {
@@ -176,15 +176,15 @@ it('reads the names in sentences and in debug output', () => {
 
 it.each([
   'How many of these servers can be elected?\n@\na) 1\nb) 2\nc) 3',
-  '@\nA. S1\nB. S2\nC. S1 and S3\nD. None',
-  '@\nD. None',
-  '@\na) 1  b) 2  c) 3',
-  '@\nA: 1\nB: 2\nC: None',
-  '@\n1) 1\n2) 2\n3) none',
-  '@\ni) 1\nii) 2\niii) 3',
+  '@\nWho can win?\nA. S1\nB. S2\nC. S1 and S3\nD. None',
+  '@\nWho can win?\nD. None',
+  '@\nWho can win?\na) 1  b) 2  c) 3',
+  '@\nWho can win?\nA: 1\nB: 2\nC: None',
+  '@\nWho can win?\n1) 1\n2) 2\n3) none',
+  '@\nWho can win?\ni) 1\nii) 2\niii) 3',
   'How many?\n(a) 1\n(b) 2\n@',
   '(a) 1 1 2\n(b) 1 1\n(c) 1 1 2\nHow many?\nA. 1\nB. 2',
-  '1 1 2\n1 1\n1 1 2\na. 1\nb. 2',
+  '1 1 2\n1 1\n1 1 2\nHow many can win?\na. 1\nb. 2',
   'L: 1 1 2\nF1: 1 1\nF2: 1 1 2',
   'Leader: 1 1 2\nCandidate: 1 1\n(a) 1 1 2',
   '[1] [1] [2]\n[1] [1]\n(1) (1) (2)',
@@ -215,11 +215,11 @@ it.each([
   ['  10 11 12\nS1: 3\nS2: 3 3 4', 10, 'Read as two logs, with the indexes from line 1.'],
   ['index: 0 1\n1 1\n-', 0, 'Read as two logs, one of them empty, with the indexes from line 1.'],
   ['S1: 7.3\nS2: 7.3 8.3', 7, 'Read as two logs, with the term as the second number of each pair.'],
-  ['Question 2\nS1: 1 2 (leader)\nS2: 1', 1, 'Read as two logs. “Question 2” and “(leader)” were skipped.'],
+  ['Question 2\nS1: 1 2 (leader)\nS2: 1', 1, 'Read as two logs. “Question 2” was skipped.'],
   [
-    'Server,n/a,2,3\nS1,1,1,2\nS2,1,1,',
-    2,
-    'Read as two logs, with the indexes from line 1. “n/a” was skipped.',
+    'S1: 1 1\nS2: (crashed)\nS3: last index 4, last term 1',
+    1,
+    'Read as three logs, one of them given by the last entry, one of them unknown.',
   ],
   ['1 2 3\n1 2\n1', 1, 'Read as three logs. Line 1 counts as a log, not as indexes.'],
   ['Server 1 2 3 4\nServer 2 2 3', 1, 'Read as two logs.'],
@@ -248,7 +248,7 @@ it.each([
   ['S1: 1¹ 1²', '“1^1” is not a term.'],
   ['S1: 1 1 ...\nS2: 1', '“...” is not a term.'],
   ['S1: 1 1 (x3)\nS2: 1', '“x3” is not a term.'],
-  ['S1: 1 1\nS2: (crashed)', 'Line 2: “crashed” is not a term.'],
+  ['Server,n/a,2,3\nS1,1,1,2\nS2,1,1,', 'Line 2: “n/a 1” was not understood'],
   ['0 1', 'no entry has term 0'],
   ['1 - 2', 'a Raft log has no gaps'],
   ['S1\t1\t\t2\nS2\t1', 'a Raft log has no gaps'],
@@ -261,19 +261,24 @@ it.each([
   ['S1: (1,7) (1,3)\nS2: (1,7)', 'which number of each pair is the term'],
   ['S1: 1 1 2\n3 3\nS2: 1', 'Line 2: this line has no name'],
   ['S1: 1 1\nS2: 1\nS1: 1 1 2\nS2: 1 1', 'Line 3: “S1” appears a second time.'],
-  ['S1: 1 1\nS2: 1\nS3 has crashed', 'Line 3: “S3” has no log.'],
-  ['S1 now stores 1 1\nS2 now stores 1 2\nS3 stores nothing', 'Line 3: “S3” has no log.'],
-  ['A: 1 1 2, B: 1 3', 'Line 1: “B:” seems to start another log.'],
+  ['S1: 1 1\nS2: 1\nCan S3 win?', 'Line 3: “Can S3 win?” mentions S3, which has no line.'],
+  ['S1: 1 1\nS2: 1\nThe leader has crashed.', 'does not say which node is the leader.'],
+  ['S1: 1 1\nS2: 1\nS3: 1\na) 1\nb) 2', 'Line 4: “a) 1” and “b) 2” were not understood'],
+  [
+    'S1 now stores 1 1\nS2 now stores 1 2\nS3 stores nothing',
+    'Line 3: “S3 stores nothing” was not understood',
+  ],
+  ['1 1 2, B: 1 3', 'Line 1: “B:” seems to start another log.'],
   ['Marks out of 1,50\nS1: 1 1\nS2: 1', 'Line 1: it is not clear whether “Marks out of” is a node.'],
   ['S1: 1 4\nS2: 1\nWho can win?\nBob: 1, 1', 'Line 4: it is not clear whether “Bob” is a node.'],
   ['Leader: 2\nS1: 1 5\nS2: 1 5 8', 'Line 1: it is not clear whether “Leader” is a node.'],
   ['Leader: 1 2\nOther servers: 1', 'Line 2: “Other servers” is not one node.'],
-  ['Server,1,2\nS1,1,1\nS2,1,1\nTotal,2,2', 'Line 4: “Total” is not one node.'],
+  ['Server,1,2\nS1,1,1\nS2,1,1\nTotal,2,2', 'Line 4: it is not clear whether “Total” is a node.'],
   ['Index 1: 1 1 1\nIndex 2: 1 1 2', 'Line 1: “Index 1” is not one node.'],
   ['index 1 2 4\nS1 1 1 1', 'Line 1: the indexes must count up by one'],
   ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a node'],
   ['1 2 3\n1 1 2\n1 1', 'Line 1: these numbers may be terms or indexes.'],
-  ['Server | lastLogTerm | lastLogIndex\nS1 | 2 | 3', 'Line 1: it is not clear which columns hold the logs.'],
+  ['Server | nextIndex | matchIndex\nS1 | 2 | 3', 'Line 1: it is not clear which columns hold the logs.'],
   ['Server,1,Term,2\nS1,1,4,1\nS2,1,4,2', 'Line 1: it is not clear which columns hold the logs.'],
   ['S1 S2 S3\n1 1 1\n2   2', 'Line 3: it is not clear which column each term belongs to.'],
   ['one line of text\nand another', 'Line 1: no log was found'],
