@@ -46,30 +46,48 @@ export class IndexNumbering {
   /** Undefined until a vote request for a known log has shown it. */
   #voteOffset: number | undefined;
   #appendOffset: number | undefined;
-  #hasNumberedEntries = false;
+  /** False until a message has carried the first entry. Until then, the offset is the highest that fits. */
+  #isAppendOffsetKnown = false;
+  #hasPlaceholderTerm = false;
+  #firstCommit: { readonly index: number | undefined } | undefined;
   /** The offsets that the commit index can still have. */
   #commitOffset: { min: number; max: number } | undefined;
   #highestSent: LogIndex = 0;
   /** The highest commit index, and how long it has been repeated with the same confirmations. */
   #highestCommit = { index: -Infinity, confirmed: 0, sinceNs: 0, messages: 0 };
 
+  /** False while the entries of an AppendEntries may be read at too low an index. */
+  get isSettled(): boolean {
+    return this.#isAppendOffsetKnown;
+  }
+
   /** The index that the program's AppendEntries messages give to the first entry. */
   get firstIndex(): number {
     return (this.#appendOffset ?? 0) + 1;
   }
 
-  /** An index that contradicts the known log under every offset is read as it is, so that the rules can report it. */
-  readLastIndex(last: OwnEntry, known: KnownLogEnd): LogIndex {
+  /**
+   * An index that contradicts the known log under every offset is read as it is, so that the rules can report it. If
+   * two offsets are possible, the higher index is returned as uncertain. Without its term, it accuses no candidate falsely.
+   */
+  readLastIndex(last: OwnEntry, known: KnownLogEnd): { index: LogIndex; isUncertain?: true } {
     const { index, term } = last;
+    if (this.#emptyInVotes === undefined) this.#hasPlaceholderTerm = hasTerm(last);
     const empty = (this.#emptyInVotes ??= this.#appendOffset ?? asEmptyEnd(last));
-    if (index === empty && !hasTerm(last)) return 0;
-    // A request with another term may name entries that the lab does not know, unless the candidate can have none.
-    const isComparable = known.index > 0 && (term === known.term || known.indexMax === known.index);
-    const fitting = [...new Set([empty, this.#appendOffset ?? empty])].filter(
-      (offset) => index - offset >= known.index && index - offset <= known.indexMax,
-    );
-    if (isComparable && fitting.length === 1) this.#voteOffset ??= fitting[0];
-    return Math.max(0, index - (this.#voteOffset ?? empty));
+    if (index === empty && !hasTerm(last)) return { index: 0 };
+    // Only 0 can stand for an empty log in spite of another offset.
+    const other = empty === 0 ? (this.#appendOffset ?? 0) : empty;
+    // No entry has reached a follower yet, so nothing shows the offset, and nothing is committed.
+    if (empty === 0 && !this.#isAppendOffsetKnown) return { index: Math.max(1, index), isUncertain: true };
+    if (index === 0 && other < 0) this.#voteOffset ??= other;
+    this.#voteOffset ??= findVoteOffset(last, known, empty, other);
+    if (this.#voteOffset !== undefined || other === empty)
+      return { index: Math.max(0, index - (this.#voteOffset ?? empty)) };
+    const highest = index - Math.min(empty, other);
+    // An entry that a former leader has not sent is not committed, so it is safe to leave it out.
+    const isOwnEnd = term === known.term && known.indexMax === Infinity && index - empty === known.index;
+    if (isOwnEnd || highest < known.index) return { index: Math.max(0, index - empty) };
+    return { index: highest, isUncertain: true };
   }
 
   /**
@@ -81,15 +99,32 @@ export class IndexNumbering {
     const placeholders = Number(entryTerms[0] === 0);
     const start = { ...previous, index: previous.index + placeholders };
     const hasEntries = entryTerms.length > placeholders;
-    if (this.#appendOffset === undefined || (hasEntries && !this.#hasNumberedEntries && !hasTerm(start)))
-      this.#appendOffset = this.#guessAppendOffset(start);
-    this.#hasNumberedEntries ||= hasEntries;
-    return previous.index - this.#appendOffset;
+    const isAfterEntry = hasTerm(start) && !(this.#hasPlaceholderTerm && start.index <= 1);
+    if (!this.#isAppendOffsetKnown) {
+      // A first message may already follow the leader's no-op. The followers then refuse it, and get the whole log.
+      const offset = isAfterEntry
+        ? Math.min(this.#appendOffset ?? 1, Math.max(-1, start.index - 1))
+        : this.#readEmptyEnd(start, hasEntries);
+      if (offset !== this.#appendOffset) this.#commitOffset = undefined;
+      this.#appendOffset = offset;
+      this.#isAppendOffsetKnown = hasEntries && !isAfterEntry;
+    }
+    return previous.index - (this.#appendOffset ?? 0);
+  }
+
+  /** Notes that a follower accepted a message. Until an entry is sent, its log is empty, whatever term the message names. */
+  noteAccepted(previousIndex: number): void {
+    if (this.#isAppendOffsetKnown || previousIndex !== (this.#appendOffset ?? 0) + 1 || previousIndex > 1)
+      return;
+    this.#hasPlaceholderTerm = true;
+    this.#appendOffset = previousIndex;
+    this.#commitOffset = undefined;
   }
 
   /** While the program's numbering is ambiguous, returns the lower index, which accuses no leader falsely. */
   readCommitIndex(index: number | undefined, context: CommitContext): LogIndex {
-    const offset = (this.#commitOffset ??= this.#listCommitOffsets(index));
+    this.#firstCommit ??= { index };
+    const offset = (this.#commitOffset ??= this.#listCommitOffsets(this.#firstCommit.index));
     this.#highestSent = Math.max(this.#highestSent, context.last);
     if (index === undefined) return 0;
     // Only an entry that was sent can be committed.
@@ -103,11 +138,10 @@ export class IndexNumbering {
     return Math.max(0, index - (this.#appendOffset ?? 0));
   }
 
-  /** A first message may already follow the leader's no-op. The followers then refuse it, and get the whole log. */
-  #guessAppendOffset(start: OwnEntry): number {
-    const offset = asEmptyEnd(start);
-    if (offset !== start.index) return this.#appendOffset ?? this.#emptyInVotes ?? 0;
-    return hasTerm(start) ? Math.min(offset, this.#emptyInVotes ?? 1) : offset;
+  /** A heartbeat may carry 0 whatever the numbering, so only a message with entries replaces an earlier offset. */
+  #readEmptyEnd(start: OwnEntry, hasEntries: boolean): number {
+    if (!hasEntries && this.#appendOffset !== undefined) return this.#appendOffset;
+    return asEmptyEnd(start) === start.index ? start.index : (this.#appendOffset ?? this.#emptyInVotes ?? 0);
   }
 
   /** @param first The commit index of the run's first AppendEntries, which a program may omit. */
@@ -133,6 +167,22 @@ export class IndexNumbering {
     if (messages >= SETTLED_COMMIT.messages && nowNs - sinceNs >= SETTLED_COMMIT.ns) return confirmed;
     return hasAdvanced ? 1 : -Infinity;
   }
+}
+
+/** Returns the offset of a vote request if only one of two fits the candidate's known log. */
+function findVoteOffset(
+  { index, term }: OwnEntry,
+  known: KnownLogEnd,
+  one: number,
+  other: number,
+): number | undefined {
+  // A request with another term may name entries that the lab does not know, unless the candidate can have none. The end
+  // of a log without a term was itself read from an uncertain request.
+  if (known.term === UNKNOWN_TERM || (term !== known.term && known.indexMax > known.index)) return undefined;
+  const fitting = [...new Set([one, other])].filter(
+    (offset) => index - offset >= known.index && index - offset <= known.indexMax,
+  );
+  return fitting.length === 1 ? fitting[0] : undefined;
 }
 
 function hasTerm({ term }: OwnEntry): boolean {

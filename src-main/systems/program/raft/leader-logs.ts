@@ -13,6 +13,8 @@ interface Append {
   readonly prevLogTerm: Term | undefined;
   readonly leaderCommit: LogIndex;
   readonly entries: readonly unknown[];
+  /** False if the indexes may be too low. The leader sends these entries again, so their contents can wait. */
+  readonly isSettled: boolean;
 }
 
 const LEADERS_KEPT = 256;
@@ -68,7 +70,9 @@ export class LeaderLogs {
     if (log.termAt(prevLogIndex) <= UNKNOWN_TERM)
       log.learn({ first: prevLogIndex, last: prevLogIndex, term: prevLogTerm });
     for (const range of terms) log.learn(range);
-    const contents = this.#findNewContents(tenure, append, terms);
+    const contents = append.isSettled
+      ? this.#findNewContents(tenure, append, terms)
+      : new Map<LogIndex, EntryContents>();
     const isCurrent = member.extendLog(log, log.lastIndex, term, contents);
     for (const [index, entry] of contents) {
       const range = { first: index, last: index, term: log.termAt(index) };

@@ -18,6 +18,8 @@ interface AppendRequest {
   readonly term: Term;
   readonly tenure: Tenure;
   readonly prev: LogIndex;
+  /** `prev` as the program wrote it. */
+  readonly ownPrev: number;
   readonly last: LogIndex;
   readonly commit: LogIndex;
 }
@@ -122,11 +124,12 @@ export class RaftReader implements MessageReader {
   #readVoteRequest(member: InferredMember, to: NodeId, message: RecognizedAs<'RequestVote'>): ReadMessage {
     const { term, key, isPre } = message;
     const { raft } = member;
-    const lastLogIndex = this.#numbering.readLastIndex(
+    const { index: lastLogIndex, isUncertain } = this.#numbering.readLastIndex(
       { index: message.lastLogIndex, term: message.lastLogTerm },
       member.logEnd,
     );
-    const lastLogTerm = lastLogIndex === 0 ? 0 : (message.lastLogTerm ?? UNKNOWN_TERM);
+    const lastLogTerm =
+      lastLogIndex === 0 || isUncertain ? UNKNOWN_TERM : (message.lastLogTerm ?? UNKNOWN_TERM);
     // A pre-vote names a term that its sender may never enter.
     if (!isPre && member.tenures.get(term)?.owner !== member) {
       const { log } = this.#logs.openCandidacy(member, term, lastLogIndex, lastLogTerm);
@@ -187,7 +190,11 @@ export class RaftReader implements MessageReader {
     const commit = this.#numbering.readCommitIndex(message.leaderCommit, context);
     if (member.actIn(term)) member.become('leader', term, 'it sends AppendEntries');
     const named = { term, prevLogIndex: prev, prevLogTerm: message.prevLogTerm, leaderCommit: commit };
-    const { tenure, terms } = this.#logs.readAppend(member, { ...named, entries });
+    const { tenure, terms } = this.#logs.readAppend(member, {
+      ...named,
+      entries,
+      isSettled: this.#numbering.isSettled,
+    });
     const isEmpty = entries.length === 0;
     const { firstIndex } = this.#numbering;
     const body = {
@@ -202,7 +209,7 @@ export class RaftReader implements MessageReader {
         terms,
       },
     };
-    const request = { term, tenure, prev, last, commit };
+    const request = { term, tenure, prev, ownPrev: message.prevLogIndex, last, commit };
     const delivered = this.#createAppendHandler(member.raft.id, to, request, key);
     return { type: 'AppendEntries', term, body, isRaft: true, delivered };
   }
@@ -233,6 +240,7 @@ export class RaftReader implements MessageReader {
     const isCurrent = this.#enterTerm(member, to, term, isYes);
     if (request?.term === term && to !== member.raft.id) {
       if (isCurrent && (isYes || member.raft.role !== 'leader')) member.follow(to);
+      if (isYes) this.#numbering.noteAccepted(request.ownPrev);
       if (isYes) confirm(member, request);
     }
     const body = {

@@ -128,3 +128,16 @@ export const DIALECTS = {
     appendReply: (message) => withoutZeros(PAPER.appendReply(message) as object),
   },
 } satisfies Record<string, Dialect>;
+
+const OFFSETS = [-1, 0, 1];
+/**
+ * Each field has any offset. A commit index may also start at 0 in spite of a placeholder that other fields count,
+ * and a vote request may send 0 for an empty log whatever the numbering of the AppendEntries.
+ */
+export const NUMBERINGS = OFFSETS.flatMap((last) =>
+  OFFSETS.flatMap((prev): (readonly [FieldNumbering, FieldNumbering, FieldNumbering])[] => [
+    ...OFFSETS.map((commit) => [[last], [prev], [commit]] as const),
+    ...(last === 1 || prev === 1 ? [[[last], [prev], [1, 0]] as const] : []),
+    ...(last === prev && last !== 0 ? [[[last, 0], [prev], [prev]] as const] : []),
+  ]),
+);

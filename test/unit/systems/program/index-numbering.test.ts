@@ -1,19 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accept, Conversation } from './conversation.ts';
-import { DIALECTS, PAPER, renumber, type Dialect, type FieldNumbering } from './dialects.ts';
+import { DIALECTS, NUMBERINGS, PAPER, renumber, type Dialect } from './dialects.ts';
 
-const OFFSETS = [-1, 0, 1];
-/**
- * Each field has any offset. A commit index may also start at 0 in spite of a placeholder that other fields count,
- * and a vote request may send 0 for an empty log whatever the numbering of the AppendEntries.
- */
-const NUMBERINGS = OFFSETS.flatMap((last) =>
-  OFFSETS.flatMap((prev): (readonly [FieldNumbering, FieldNumbering, FieldNumbering])[] => [
-    ...OFFSETS.map((commit) => [[last], [prev], [commit]] as const),
-    ...(last === 1 || prev === 1 ? [[[last], [prev], [1, 0]] as const] : []),
-    ...(last === prev && last !== 0 ? [[[last, 0], [prev], [prev]] as const] : []),
-  ]),
-);
 const CASES = [
   ...NUMBERINGS.map((numbering) => [JSON.stringify(numbering), renumber(...numbering)] as const),
   ['that omits zeros', DIALECTS['mapped types without zero fields']] as const,
@@ -100,6 +88,8 @@ it.each([
   ['the paper', PAPER],
   ['lengths in votes', renumber([1], [0], [0])],
   ['lengths in appends', renumber([-1], [0], [-1])],
+  ['lengths that count a placeholder in appends', renumber([0], [1], [1, 0])],
+  ['positions in appends', renumber([0], [-1], [0])],
 ])('finds the first entry if the first AppendEntries follows a no-op, with %s', (_name, dialect) => {
   const run = new Conversation(dialect).elect('n0', 1, ['n1']);
   run.append('n0', 'n1', 1, [1, 1], []).deliver().answer(false).deliver();
@@ -109,5 +99,15 @@ it.each([
     [0, 0],
     [1, 1],
   ]);
+  expect(run.findings).toEqual([]);
+});
+
+it('finds the first entry if the start of the log is sent with the leader’s term', () => {
+  const run = new Conversation(PAPER).elect('n0', 1, ['n1']);
+  accept(run.append('n0', 'n1', 1, [0, 1], []));
+  accept(run.append('n0', 'n1', 1, [0, 1], [1]));
+  run.append('n0', 'n1', 1, [1, 1], [], 1);
+  run.askVote('n1', 'n2', 2, 1, 1);
+  expect(listIndexes(run).slice(-3)).toEqual([[0, 0], [1, 1], 1]);
   expect(run.findings).toEqual([]);
 });
