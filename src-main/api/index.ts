@@ -199,6 +199,11 @@ export {
   formatResultsAsCsv,
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
+export {
+  describeUnreadable,
+  isRepairedBy,
+  type UnreadableResults,
+} from '../exercises/model/unreadable-results.ts';
 export { hasChangedRule } from '../trace/model/run-rules.ts';
 export { describeChangedRules, listChangedRuleNotes } from '../trace/wording/describe-changed-rules.ts';
 export { listSuspendedChecks } from '../checks/model/suspended-checks.ts';

@@ -3,7 +3,9 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import {
   buildStudentResultRows,
   formatResultsAsCsv,
+  describeUnreadable,
   findSubmissionWarnings,
+  isRepairedBy,
   addBomIfNeeded,
   MAX_EXERCISE_FILE_CHARS,
   readDeclaredFormat,
@@ -14,6 +16,7 @@ import type {
   CourseSummary,
   StudentResultRow,
   StudentSubmission,
+  UnreadableResults,
 } from '../../../src-main/api/index.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { downloadFile } from '../../bridge/download.ts';
@@ -24,7 +27,6 @@ import { useViewStore } from '../../stores/view.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
-import { describeUnreadable, isRepairedBy, type UnreadableResults } from './unreadable-results.ts';
 
 const RESULTS_FORMAT = 'quorum-lab/exercise-results';
 

@@ -1,8 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  describeUnreadable,
-  isRepairedBy,
-} from '../../../src-renderer/features/exercises/unreadable-results.ts';
+import { describeUnreadable, isRepairedBy } from '../../../src-main/exercises/model/unreadable-results.ts';
 
 const RUNS = ['01a2b29f-0ce6-7570-8863-af753f0d478e', '01a2ff79-bfdf-70a6-9c34-c6781d964f4a'];
 const submit = (seat, runs) => ({ seat, name: '', attempts: runs.map((runId) => ({ runId })) });

@@ -1,5 +1,5 @@
 /** Tracks the results files that could not be read, until a readable copy of each is in the table. */
-import type { StudentSubmission } from '../../../src-main/api/index.ts';
+import type { StudentSubmission } from './results.ts';
 
 export interface UnreadableResults {
   readonly file: string;
