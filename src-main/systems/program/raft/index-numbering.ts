@@ -102,8 +102,10 @@ export class IndexNumbering {
     const isAfterEntry = hasTerm(start) && !(this.#hasPlaceholderTerm && start.index <= 1);
     if (!this.#isAppendOffsetKnown) {
       // A first message may already follow the leader's no-op. The followers then refuse it, and get the whole log.
+      // Some programs also give the start of the log a term, and such a message may be accepted.
+      const mayBeStart = hasEntries && start.index === this.#emptyInVotes;
       const offset = isAfterEntry
-        ? Math.min(this.#appendOffset ?? 1, Math.max(-1, start.index - 1))
+        ? Math.min(this.#appendOffset ?? 1, Math.max(-1, mayBeStart ? start.index : start.index - 1))
         : this.#readEmptyEnd(start, hasEntries);
       if (offset !== this.#appendOffset) this.#commitOffset = undefined;
       this.#appendOffset = offset;
@@ -113,9 +115,10 @@ export class IndexNumbering {
   }
 
   /** Notes that a follower accepted a message. Until an entry is sent, its log is empty, whatever term the message names. */
-  noteAccepted(previousIndex: number): void {
-    if (this.#isAppendOffsetKnown || previousIndex !== (this.#appendOffset ?? 0) + 1 || previousIndex > 1)
-      return;
+  noteAccepted(previousIndex: number, hasEntries: boolean): void {
+    if (this.#isAppendOffsetKnown) return;
+    this.#isAppendOffsetKnown = hasEntries;
+    if (previousIndex !== this.#emptyInVotes || previousIndex !== this.firstIndex) return;
     this.#hasPlaceholderTerm = true;
     this.#appendOffset = previousIndex;
     this.#commitOffset = undefined;

@@ -240,7 +240,7 @@ export class RaftReader implements MessageReader {
     const isCurrent = this.#enterTerm(member, to, term, isYes);
     if (request?.term === term && to !== member.raft.id) {
       if (isCurrent && (isYes || member.raft.role !== 'leader')) member.follow(to);
-      if (isYes) this.#numbering.noteAccepted(request.ownPrev);
+      if (isYes) this.#numbering.noteAccepted(request.ownPrev, request.last > request.prev);
       if (isYes) confirm(member, request);
     }
     const body = {

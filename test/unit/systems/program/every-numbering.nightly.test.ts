@@ -4,7 +4,7 @@ import { Conversation } from './conversation.ts';
 import { NUMBERINGS, renumber } from './dialects.ts';
 import { runRandomRaft } from './random-raft.ts';
 
-/** The numbering is inferred at the start of a run, so many short runs test it better than a few long ones. */
+/** The numbering is inferred at the start of a run; a large number of short runs therefore tests it best. */
 it.each(NUMBERINGS)(
   'a correct Raft that numbers its indexes as %j, %j and %j is not accused',
   (...numbering) => {

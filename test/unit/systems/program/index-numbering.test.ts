@@ -102,12 +102,15 @@ it.each([
   expect(run.findings).toEqual([]);
 });
 
-it('finds the first entry if the start of the log is sent with the leader’s term', () => {
-  const run = new Conversation(PAPER).elect('n0', 1, ['n1']);
-  accept(run.append('n0', 'n1', 1, [0, 1], []));
-  accept(run.append('n0', 'n1', 1, [0, 1], [1]));
-  run.append('n0', 'n1', 1, [1, 1], [], 1);
-  run.askVote('n1', 'n2', 2, 1, 1);
-  expect(listIndexes(run).slice(-3)).toEqual([[0, 0], [1, 1], 1]);
-  expect(run.findings).toEqual([]);
-});
+it.each([true, false])(
+  'finds the first entry if the start of the log has the leader’s term (heartbeat first: %s)',
+  (hasHeartbeat) => {
+    const run = new Conversation(PAPER).elect('n0', 1, ['n1']);
+    if (hasHeartbeat) accept(run.append('n0', 'n1', 1, [0, 1], []));
+    accept(run.append('n0', 'n1', 1, [0, 1], [1]));
+    run.append('n0', 'n1', 1, [1, 1], [], 1);
+    run.askVote('n1', 'n2', 2, 1, 1);
+    expect(listIndexes(run).slice(-2)).toEqual([[1, 1], 1]);
+    expect(run.findings).toEqual([]);
+  },
+);
