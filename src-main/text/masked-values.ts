@@ -5,13 +5,15 @@ export const MASK = '***';
 /** Matches a quote at any depth. Each level of quoting adds backslashes, or doubles the quote in CSV. */
 export const QUOTE = String.raw`\\{0,15}(?:"{1,4}|')`;
 
-/** An escaped quote or line break ends the string that holds the line. */
-const BARE_VALUE = /(?:[^\s"\\]+|\\[^"\\n]|\\\\(?!\\*"))*/y;
+/** Matches an escape inside a value, or else what ends it. An escaped quote or line break ends the string that holds the line. */
+const ESCAPE_OR_END = /(\\[^"\\n]|\\\\(?!\\{0,30}"))|[\s"\\]/g;
 
-/** Returns the position at which a value without quotes ends. */
+/** Returns the position at which a value without quotes ends. One expression for the whole value could run out of stack. */
 export function findWordEnd(text: string, from: number): number {
-  BARE_VALUE.lastIndex = from;
-  return from + (BARE_VALUE.exec(text)?.[0].length ?? 0);
+  ESCAPE_OR_END.lastIndex = from;
+  for (let found = ESCAPE_OR_END.exec(text); found !== null; found = ESCAPE_OR_END.exec(text))
+    if (found[1] === undefined) return found.index;
+  return text.length;
 }
 
 /**
