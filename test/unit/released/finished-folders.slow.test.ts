@@ -36,13 +36,22 @@ it('has a folder of every release that had the command', () => {
     expect(listReleases(name)).toEqual(expect.arrayContaining(withWhatIf));
 });
 
-it.each(listReleases('experiment'))('experiment prints the medians of %s', async (release) => {
-  const { code, stdout, stderr } = await repeat(release, 'experiment', '--json');
-  expect(code, stderr).toBe(0);
-  const { points, reuse } = JSON.parse(stdout);
-  expect(points.map(({ p50 }) => p50)).toEqual(readJson(getOutFolder(release), MEDIANS_FILE));
-  expect([reuse, stderr]).toEqual([{ reused: 4, ran: 0 }, expect.stringContaining(WARNING)]);
-});
+it.each(listReleases('experiment'))(
+  'experiment prints the medians of %s if only its folder is named',
+  async (release) => {
+    const { out, ...refusal } = await repeat(release, 'experiment');
+    expect(refusal).toMatchObject({
+      code: 2,
+      stdout: '',
+      stderr: expect.stringContaining('experiment --out '),
+    });
+    const { code, stdout, stderr } = await callCli('experiment', '--out', out, '--json');
+    expect(code, stderr).toBe(0);
+    const { points, reuse } = JSON.parse(stdout);
+    expect(points.map(({ p50 }) => p50)).toEqual(readJson(getOutFolder(release), MEDIANS_FILE));
+    expect([reuse, stderr]).toEqual([{ reused: 4, ran: 0 }, expect.stringContaining(WARNING)]);
+  },
+);
 
 describe.each(['what-if', 'what-if-change'] as const)('%s', (name) => {
   it.each(listReleases(name))('shows the whole answer of %s if only its folder is named', async (release) => {

@@ -64,7 +64,7 @@ it('exits with 1 for a violation after a merge and after resuming, and reports o
   expect(resumed.stdout).toContain('Safety was violated in 3 of 3 checked trials');
 
   convertToOlderResults('unsafe');
-  const older = await runStudy(UNSAFE, 'unsafe', '--trials', '3', '--json');
+  const older = await callCli('experiment', '--out', inFolder('unsafe'), '--json');
   expect(JSON.parse(older.stdout)).toMatchObject({ points: [{ checked: 0 }] });
 });
 
