@@ -99,7 +99,7 @@ it('is recognised as a figure of the lab, unlike another PDF of the same library
     return EARLIER_FIGURE(path.join(folder, 'a.pdf'));
   };
   expect(judge(await renderPdf(draw([{}])))).toBeUndefined();
-  expect(judge('%PDF-1.4\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\n')).toBeUndefined();
+  expect(judge('%PDF-1.4\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\n')).toBeDefined();
   const paper = new PDFDocument().text('A paper');
   paper.end();
   expect(judge(await toBytes(paper))).toBe('exists, and is not a figure of the lab');
