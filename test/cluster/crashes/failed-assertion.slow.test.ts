@@ -14,7 +14,9 @@ import { formatScenario } from '../../outages/simulate-scenario.ts';
 it('the diagnosis names the node and its message as a cause of the outage', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failed-assertion-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const text = formatScenario(FAILED_ASSERTION);
+  // A stall must last five times as long as the first write, which counts for up to 1 s on a busy machine.
+  const steps = FAILED_ASSERTION.steps.with(-1, { after: '5500ms', end: 'run' });
+  const text = formatScenario({ ...FAILED_ASSERTION, steps });
   const planned = planScenarioRun(parseScenario('assertion.yaml', text), { text, seed: 1 });
   const traceFile = path.join(folder, 'run.qlab');
   const result = await runScenario({ ...planned, folder, traceFile });

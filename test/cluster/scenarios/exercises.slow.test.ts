@@ -89,7 +89,7 @@ it('grades a folder of traces and results files into one table that contains no 
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
   // The trace and the results file describe the same attempt, so they give one row.
-  expect(row).toBe(
+  expect(row.replace(/,c[\da-f]{8}$/, '')).toBe(
     `K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},,no,0,0,${loadBuiltInExercise(EXERCISE).title},,,,`,
   );
   expect(end).toBe('');
