@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { FileError } from '../scenarios/text-file.ts';
+import { parseStoredJson } from '../trace/stored-json.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import type { Exercise } from './exercise-fields.ts';
 import type { AttemptGrade } from './model/graded.ts';
@@ -25,19 +26,10 @@ const resultsSchema = z.strictObject({
  */
 export function parseStudentResults(file: string, text: string): StudentSubmission {
   // The lab writes these files, so a syntax error is damage, and not a mistake that the teacher could correct.
-  if (!isJson(text))
+  if (parseStoredJson(text) === undefined)
     throw new FileError(`${file} is incomplete or damaged. Ask the student to send it again.`);
   const { format: _, version: __, ...student } = readYaml(file, text, resultsSchema).value;
   return student;
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 function toText({ ask, choices }: Omit<ChoiceQuestion, 'id'>): { ask: string; choices: readonly string[] } {

@@ -1,4 +1,4 @@
-/** Parses a JSON column of an untrusted trace. Returns undefined if the value is not valid JSON. */
+/** Parses untrusted JSON, such as a column of a trace. Returns undefined if the value is not valid JSON. */
 export function parseStoredJson(text: unknown): unknown {
   try {
     return typeof text === 'string' ? JSON.parse(text) : undefined;

@@ -109,8 +109,7 @@ function offerStoredResults(error: Error, { out }: ExperimentFlags): UsageError 
   const hasResults =
     out !== undefined && withStoredResults(out, (saved) => saved.summary('').state === 'complete');
   const offer = hasResults
-    ? `
-To print or export the stored results, run: ${formatCliCommand(`experiment --out ${quoteForShell(out)}`)}`
+    ? `\nTo print or export the stored results, run: ${formatCliCommand(`experiment --out ${quoteForShell(out)}`)}`
     : '';
   return new UsageError(error.message + offer, { cause: error });
 }

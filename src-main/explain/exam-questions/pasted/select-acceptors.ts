@@ -33,8 +33,7 @@ export interface AcceptorSelection {
   readonly remarks: readonly Remark[];
 }
 
-const NAME = SHORT_NAME;
-const NAMES = String.raw`${NAME}(?:(?:,| and|, and| &) ${NAME})*`;
+const NAMES = String.raw`${SHORT_NAME}(?:(?:,| and|, and| &) ${SHORT_NAME})*`;
 /** The ways in which a row is named, in the order in which they are tried. Without a sign, `P1` is a step, and `A` may be an article. */
 const SIGNED_ROW = new RegExp(
   String.raw`^"?(${NAMES}|[\p{L}\d]+)"? ?(?::|=(?= ?(?:[([<{?]|none))|->|→|\||\t)(.*)`,
@@ -45,7 +44,10 @@ const PLAIN_ROW = new RegExp(
   'u',
 );
 /** A line of only names. `P1` is more likely a step. */
-const COLUMN_NAMES = new RegExp(String.raw`^(?:${NAME}[\s|]+){2,}${NAME}[\s|]*$(?<!P\d+[\s|]*)`, 'u');
+const COLUMN_NAMES = new RegExp(
+  String.raw`^(?:${SHORT_NAME}[\s|]+){2,}${SHORT_NAME}[\s|]*$(?<!P\d+[\s|]*)`,
+  'u',
+);
 const OTHER_ROLE = /^(?:proposer|learner|client|leader|slot|instance|time)(?!\p{L}{2})/iu;
 /** Variables whose names look like those of acceptors. */
 const FIELD_NAME = /^(?:[nv]_?[pah]|[nv]|promised?|accepted|value|ballot)$/i;
