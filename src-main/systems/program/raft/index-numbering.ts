@@ -86,7 +86,8 @@ export class IndexNumbering {
     const highest = index - Math.min(empty, other);
     // An entry that a former leader has not sent is not committed, so it is safe to leave it out.
     const isOwnEnd = term === known.term && known.indexMax === Infinity && index - empty === known.index;
-    if (isOwnEnd || highest < known.index) return { index: Math.max(0, index - empty) };
+    const isTooLong = term === known.term && index - Math.max(empty, other) > known.indexMax;
+    if (isOwnEnd || isTooLong || highest < known.index) return { index: Math.max(0, index - empty) };
     return { index: highest, isUncertain: true };
   }
 

@@ -35,6 +35,12 @@ describe.each(CASES)('the numbering %s', (_name, dialect) => {
     expect(run.findings).toEqual([]);
   });
 
+  it('hides no log that is longer than the entries that were delivered', () => {
+    const run = commitOne(dialect);
+    run.askVote('n1', 'n2', 2, 9, 1);
+    expect(run.findings).toEqual([expect.stringMatching(/^reports-own-log: .* twice/)]);
+  });
+
   it('hides no mistake by one entry', () => {
     const run = commitOne(dialect);
     accept(run.append('n0', 'n1', 1, [1, 1], [1], 1));
